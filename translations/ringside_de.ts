@@ -571,10 +571,6 @@
         <translation>Backup-Worker: die ersten sechs von acht Gradienten</translation>
     </message>
     <message>
-        <source>Compute times are log-normal, as in video training (coefficient of variation 0.57). A small quorum waits less but applies stale gradients; periodic full rounds bound the staleness. full_round_every 0 means never.</source>
-        <translation>Die Rechenzeiten sind lognormal wie beim Videotraining (Variationskoeffizient 0,57). Ein kleines Quorum wartet weniger, wendet aber veraltete Gradienten an; regelmäßige volle Runden begrenzen die Staleness. full_round_every 0 bedeutet nie.</translation>
-    </message>
-    <message>
         <source>DiLoCo: one exchange per epoch</source>
         <translation>DiLoCo: ein Austausch pro Epoche</translation>
     </message>
@@ -1019,16 +1015,20 @@
         <translation>arXiv 1909.02061 vergleicht nur synchrone Architekturen. Hier steht jede neben einer Verwandten ohne gemeinsame Barriere: dem asynchronen Server, Gossip und Solo-Eager-SGD. Die Rechenzeiten schwanken um 10 %.</translation>
     </message>
     <message>
-        <source>Each worker is 5 ms slower than the previous one. Do momentum and non-IID data change what it costs not to wait?</source>
-        <translation>Jeder Worker ist 5 ms langsamer als der vorige. Ändern Momentum und Nicht-IID-Daten, was es kostet, nicht zu warten?</translation>
-    </message>
-    <message>
         <source>Tests the performance model on this computer, without emulation. A batch takes long enough to outweigh the operating system&apos;s scheduler.</source>
         <translation>Prüft das Leistungsmodell auf diesem Rechner, ohne Emulation. Ein Batch dauert so lange, dass der Scheduler des Betriebssystems kaum ins Gewicht fällt.</translation>
     </message>
     <message>
         <source>The model against this computer</source>
         <translation>Das Modell im Vergleich mit diesem Rechner</translation>
+    </message>
+    <message>
+        <source>Compute times are log-normal, as in video training (coefficient of variation 0.57). A small quorum waits less but applies stale gradients; periodic full rounds bound the staleness. full_round_every 0 means never. A quorum of 1 costs about 1 point, and nothing at a third of the learning rate.</source>
+        <translation>Die Rechenzeiten sind lognormal wie beim Videotraining (Variationskoeffizient 0,57). Ein kleines Quorum wartet weniger, wendet aber veraltete Gradienten an; regelmäßige volle Runden begrenzen die Staleness. full_round_every 0 bedeutet nie. Ein Quorum von 1 kostet etwa 1 Punkt, bei einem Drittel der Lernrate nichts.</translation>
+    </message>
+    <message>
+        <source>Each worker is 5 ms slower than the previous one. Do momentum and non-IID data change what it costs not to wait? The learning rate is not tuned: at 0.03 instead of 0.1, solo with momentum loses about 3 points instead of 16.</source>
+        <translation>Jeder Worker ist 5 ms langsamer als der vorige. Ändern Momentum und Nicht-IID-Daten, was es kostet, nicht zu warten? Die Lernrate ist nicht abgestimmt: Bei 0,03 statt 0,1 verliert Solo mit Momentum etwa 3 Punkte statt 16.</translation>
     </message>
 </context>
 <context>
@@ -1333,10 +1333,6 @@
         <translation>nur Zeiten</translation>
     </message>
     <message>
-        <source>compute times that vary like video lengths</source>
-        <translation>Rechenzeiten, die wie Videolängen streuen</translation>
-    </message>
-    <message>
         <source>random slowdowns by a factor of %L1</source>
         <translation>zufällige Verlangsamungen um den Faktor %L1</translation>
     </message>
@@ -1374,6 +1370,14 @@
     <message>
         <source>IID data</source>
         <translation>IID-Daten</translation>
+    </message>
+    <message>
+        <source>video-like compute times</source>
+        <translation>Rechenzeiten wie bei Videos</translation>
+    </message>
+    <message>
+        <source>rate %1</source>
+        <translation>Rate %1</translation>
     </message>
 </context>
 <context>
@@ -5618,6 +5622,14 @@
         <source>lines are means and bands are ranges of five seeds, without those that diverged</source>
         <translation>Linien sind Mittelwerte und Bänder Spannweiten von fünf Seeds, ohne die divergierten</translation>
     </message>
+    <message>
+        <source>%1 at the target</source>
+        <translation>%1 am Ziel</translation>
+    </message>
+    <message>
+        <source>target: %1</source>
+        <translation>Ziel: %1</translation>
+    </message>
 </context>
 <context>
     <name>Lesson</name>
@@ -7155,14 +7167,6 @@
         <translation>Das Gelernte vergleichen</translation>
     </message>
     <message>
-        <source>Test loss by epoch</source>
-        <translation>Testverlust je Epoche</translation>
-    </message>
-    <message>
-        <source>Test accuracy (%) by epoch</source>
-        <translation>Testgenauigkeit (%) je Epoche</translation>
-    </message>
-    <message>
         <source>mean, %1 of 5 seeds</source>
         <translation>Mittel, %1 von 5 Seeds</translation>
     </message>
@@ -7173,6 +7177,14 @@
     <message>
         <source>Baseline</source>
         <translation>Vergleichsbasis</translation>
+    </message>
+    <message>
+        <source>Test loss by time (s)</source>
+        <translation>Testverlust über der Zeit (s)</translation>
+    </message>
+    <message>
+        <source>Test accuracy (%) by time (s)</source>
+        <translation>Testgenauigkeit (%) über der Zeit (s)</translation>
     </message>
 </context>
 <context>
@@ -7220,48 +7232,12 @@
         <translation>%1 Samples</translation>
     </message>
     <message>
-        <source>Training diverges with %1 of five seeds, and the baseline with %2.</source>
-        <translation>Das Training divergiert bei %1 von fünf Seeds, die Vergleichsbasis bei %2.</translation>
-    </message>
-    <message>
-        <source>No clear difference in loss</source>
-        <translation>Kein klarer Unterschied im Loss</translation>
-    </message>
-    <message>
-        <source>No clear difference in accuracy</source>
-        <translation>Kein klarer Unterschied in der Genauigkeit</translation>
-    </message>
-    <message>
-        <source>Loss is lower</source>
-        <translation>Niedrigerer Loss</translation>
-    </message>
-    <message>
-        <source>Loss is higher</source>
-        <translation>Höherer Loss</translation>
-    </message>
-    <message>
-        <source>Accuracy is %1 points lower</source>
-        <translation>%1 Punkte weniger Genauigkeit</translation>
-    </message>
-    <message>
-        <source>Accuracy is %1 points higher</source>
-        <translation>%1 Punkte mehr Genauigkeit</translation>
-    </message>
-    <message>
-        <source>%1 after %2: %3 against %4 (five seeds).</source>
-        <translation>%1 nach %2: %3 gegenüber %4 (fünf Seeds).</translation>
-    </message>
-    <message>
         <source>Peak memory per GPU: %1 against %2, with fused kernels.</source>
         <translation>Spitzenspeicher pro GPU: %1 gegenüber %2, mit fusionierten Kerneln.</translation>
     </message>
     <message>
         <source>Model state per worker: %1 against %2.</source>
         <translation>Modellzustand pro Worker: %1 gegenüber %2.</translation>
-    </message>
-    <message>
-        <source>Peak memory per worker: %1 against %2, without temporary buffers.</source>
-        <translation>Spitzenspeicher pro Worker: %1 gegenüber %2, ohne temporäre Puffer.</translation>
     </message>
     <message>
         <source>ZeRO stage 1 saves nothing without optimizer state.</source>
@@ -7286,6 +7262,116 @@
     <message>
         <source>Provisional, with %1 of 5 seeds: accuracy %2 against %3 …</source>
         <translation>Vorläufig, mit %1 von 5 Seeds: Genauigkeit %2 gegenüber %3 …</translation>
+    </message>
+    <message>
+        <source>rate %1, untuned</source>
+        <translation>Lernrate %1, nicht abgestimmt</translation>
+    </message>
+    <message>
+        <source>rate %1 against %2, untuned</source>
+        <translation>Lernrate %1 gegenüber %2, nicht abgestimmt</translation>
+    </message>
+    <message>
+        <source>Ends with a %1 % lower loss</source>
+        <translation>Endet mit %1 % weniger Verlust</translation>
+    </message>
+    <message>
+        <source>Ends with a %1 % higher loss</source>
+        <translation>Endet mit %1 % mehr Verlust</translation>
+    </message>
+    <message numerus="yes">
+        <source>Ends %n point(s) higher</source>
+        <translation>
+            <numerusform>Endet %n Punkt höher</numerusform>
+            <numerusform>Endet %n Punkte höher</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Ends %n point(s) lower</source>
+        <translation>
+            <numerusform>Endet %n Punkt tiefer</numerusform>
+            <numerusform>Endet %n Punkte tiefer</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>a loss of %1</source>
+        <translation>Verlust %1</translation>
+    </message>
+    <message>
+        <source>%1 accuracy</source>
+        <translation>%1 Genauigkeit</translation>
+    </message>
+    <message>
+        <source>%1 against %2</source>
+        <translation>%1 gegenüber %2</translation>
+    </message>
+    <message>
+        <source>Learns nothing: accuracy is %1</source>
+        <translation>Lernt nichts: Genauigkeit %1</translation>
+    </message>
+    <message>
+        <source>The baseline learns nothing: accuracy is %1</source>
+        <translation>Die Vergleichsbasis lernt nichts: Genauigkeit %1</translation>
+    </message>
+    <message>
+        <source>Neither learns anything: accuracy is %1</source>
+        <translation>Keines von beiden lernt etwas: Genauigkeit %1</translation>
+    </message>
+    <message>
+        <source>%1, at %2</source>
+        <translation>%1, bei %2</translation>
+    </message>
+    <message>
+        <source>%1, and reaches %3 about %2× as fast</source>
+        <translation>%1 und erreicht %3 etwa %2-mal so schnell</translation>
+    </message>
+    <message>
+        <source>%1, but reaches %3 about %2× as fast</source>
+        <translation>%1, erreicht aber %3 etwa %2-mal so schnell</translation>
+    </message>
+    <message>
+        <source>%1, and takes about %2× as long to reach %3</source>
+        <translation>%1 und braucht bis %3 etwa %2-mal so lange</translation>
+    </message>
+    <message>
+        <source>%1, but takes about %2× as long to reach %3</source>
+        <translation>%1, braucht aber bis %3 etwa %2-mal so lange</translation>
+    </message>
+    <message>
+        <source>No clear difference at the end: %1</source>
+        <translation>Kein klarer Unterschied am Ende: %1</translation>
+    </message>
+    <message>
+        <source>No clear difference at the end, or in the time to reach %1</source>
+        <translation>Kein klarer Unterschied am Ende oder in der Zeit bis %1</translation>
+    </message>
+    <message>
+        <source>Reaches %2 about %1× as fast, with no clear difference at the end</source>
+        <translation>Erreicht %2 etwa %1-mal so schnell, ohne klaren Unterschied am Ende</translation>
+    </message>
+    <message>
+        <source>Takes about %1× as long to reach %2, with no clear difference at the end</source>
+        <translation>Braucht bis %2 etwa %1-mal so lange, ohne klaren Unterschied am Ende</translation>
+    </message>
+    <message>
+        <source>Both setups were trained for %1 with five seeds. Over the last quarter, yours averages %2 and the baseline %3.</source>
+        <translation>Beide wurden %1 lang mit fünf Seeds trainiert. Im letzten Viertel erreicht Ihre Wahl im Mittel %2, die Vergleichsbasis %3.</translation>
+    </message>
+    <message>
+        <source>They reach %1, just short of the worse of these, after %2 and %3.</source>
+        <translation>Sie erreichen %1, also fast den schlechteren dieser Werte, nach %2 und %3.</translation>
+    </message>
+    <message>
+        <source>Tuning the learning rates can change the winner.</source>
+        <translation>Mit abgestimmten Lernraten kann sich der Sieger ändern.</translation>
+    </message>
+    <message>
+        <source>Training diverges with %1 of five seeds, and the baseline with %2 (%3).</source>
+        <translation>Das Training divergiert bei %1 von fünf Seeds, die Vergleichsbasis bei %2 (%3).</translation>
+    </message>
+    <message>
+        <source>Memory per worker: %1 against %2, without temporary buffers.</source>
+        <translation>Speicher pro Worker: %1 gegenüber %2, ohne temporäre Puffer.</translation>
     </message>
 </context>
 <context>
@@ -18587,6 +18673,13 @@ Kreuz: verworfen. Unterstrichen: Ergebnis verworfen. Getönte Spalte: volle Rund
     </message>
 </context>
 <context>
+    <name>ringside::PriceChart</name>
+    <message>
+        <source>Close</source>
+        <translation>Schließen</translation>
+    </message>
+</context>
+<context>
     <name>ringside::PriceModel</name>
     <message>
         <source>Cannot compare what they learn: %1</source>
@@ -19200,6 +19293,28 @@ bei %2</translation>
     <message>
         <source>This test is for one computer. To measure the joined machines, choose the network “not emulated”.</source>
         <translation>Dieser Test gilt für einen einzelnen Rechner. Um die verbundenen Rechner zu messen, wählen Sie das Netz „nicht emuliert“.</translation>
+    </message>
+    <message numerus="yes">
+        <source>The workers share %n core(s) and no network, so more workers than cores gain nothing, and the curves are close.</source>
+        <translation>
+            <numerusform>Die Worker teilen sich %n Kern und kein Netzwerk; daher bringen mehr Worker als Kerne nichts, und die Kurven liegen nah beieinander.</numerusform>
+            <numerusform>Die Worker teilen sich %n Kerne und kein Netzwerk; daher bringen mehr Worker als Kerne nichts, und die Kurven liegen nah beieinander.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>The workers share %n core(s) and no network, so the curves are close.</source>
+        <translation>
+            <numerusform>Die Worker teilen sich %n Kern und kein Netzwerk; daher liegen die Kurven nah beieinander.</numerusform>
+            <numerusform>Die Worker teilen sich %n Kerne und kein Netzwerk; daher liegen die Kurven nah beieinander.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The computer was busy: close other programs and measure again.</source>
+        <translation>Der Computer war ausgelastet: Schließen Sie andere Programme und messen Sie erneut.</translation>
+    </message>
+    <message>
+        <source>The computer was not busy otherwise.</source>
+        <translation>Der Computer war sonst nicht ausgelastet.</translation>
     </message>
 </context>
 <context>

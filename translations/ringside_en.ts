@@ -149,6 +149,23 @@
     </message>
 </context>
 <context>
+    <name>Price</name>
+    <message numerus="yes">
+        <source>Ends %n point(s) higher</source>
+        <translation>
+            <numerusform>Ends %n point higher</numerusform>
+            <numerusform>Ends %n points higher</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Ends %n point(s) lower</source>
+        <translation>
+            <numerusform>Ends %n point lower</numerusform>
+            <numerusform>Ends %n points lower</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>ResidualText</name>
     <message numerus="yes">
         <source>%1 processes shared %n core(s).</source>
@@ -584,6 +601,20 @@
         <translation>
             <numerusform>%n run finished.</numerusform>
             <numerusform>%n runs finished.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>The workers share %n core(s) and no network, so more workers than cores gain nothing, and the curves are close.</source>
+        <translation>
+            <numerusform>The workers share %n core and no network, so more workers than cores gain nothing, and the curves are close.</numerusform>
+            <numerusform>The workers share %n cores and no network, so more workers than cores gain nothing, and the curves are close.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>The workers share %n core(s) and no network, so the curves are close.</source>
+        <translation>
+            <numerusform>The workers share %n core and no network, so the curves are close.</numerusform>
+            <numerusform>The workers share %n cores and no network, so the curves are close.</numerusform>
         </translation>
     </message>
 </context>

@@ -5,10 +5,7 @@
 #include "engine/base/usable_cores.h"
 #include "engine/node/node.h"
 
-#include <sys/times.h>
-
 #include <algorithm>
-#include <fstream>
 
 namespace ringside {
 
@@ -129,22 +126,6 @@ HostProfile HostProbes::measureOnce(
         ? costsWith(std::min(3 * host.cores, maxProbeWorkers))
         : host.dedicated;
     return host;
-}
-
-HostProbes::CpuTime HostProbes::cpuTime() {
-    std::string name;
-    double user = 0, niced = 0, system = 0, idle = 0;
-    std::ifstream("/proc/stat") >> name >> user >> niced >> system >> idle;
-    tms own{};
-    times(&own);
-    return {user + niced + system + idle,
-        user + system
-            - static_cast<double>(own.tms_utime + own.tms_stime + own.tms_cutime + own.tms_cstime)};
-}
-
-bool HostProbes::hostWasBusy() const {
-    const CpuTime now = cpuTime();
-    return now.usedByOthers - m_start.usedByOthers > (now.available - m_start.available) / 4;
 }
 
 } // namespace ringside

@@ -3,6 +3,7 @@
 
 #include "app/ringside-cli/interruption.h"
 #include "app/ringside-cli/progress_bar.h"
+#include "engine/base/host_load.h"
 #include "engine/prediction/host_profile.h"
 #include "engine/results/result.h"
 
@@ -26,8 +27,7 @@ public:
     /// the model itself; contention and messages are measured with a stand-in of the same size.
     /// `batchSeconds` and `byteSeconds` are the costs on idle cores.
     HostProfile profile(const Scenario&, double batchSeconds, double byteSeconds);
-    /// Whether other programs have used a quarter of the cores or more since construction.
-    bool hostWasBusy() const;
+    bool hostWasBusy() const { return m_load.wasBusy(); }
 
 private:
     HostProfile measureOnce(const Scenario&, double batchSeconds, double byteSeconds);
@@ -38,11 +38,7 @@ private:
     int m_plannedRuns;
     QTemporaryDir m_folder;
     int m_runs = 0;
-    struct CpuTime {
-        double available = 0, usedByOthers = 0; ///< in clock ticks, summed over cores
-    };
-    static CpuTime cpuTime();
-    CpuTime m_start = cpuTime();
+    HostLoad m_load;
 };
 
 } // namespace ringside

@@ -12,6 +12,7 @@ namespace ringside {
 namespace {
 
 constexpr std::string_view seriesPattern = "series-########-#########_"; ///< # is a digit
+constexpr std::string_view modelTestTag = "model-test_";
 
 LibraryEntry summaryOfSeries(const std::string& key, const RunSeries& series) {
     LibraryEntry summary = series.mainRun();
@@ -36,6 +37,15 @@ std::string newSeriesPrefix() {
     return "series-"
         + QDateTime::currentDateTime().toString(QStringLiteral("yyyyMMdd-hhmmsszzz")).toStdString()
         + '_';
+}
+
+std::string newModelTestPrefix() {
+    return newSeriesPrefix() + std::string(modelTestTag);
+}
+
+bool isModelTestRun(const std::string& path) {
+    const std::string series = seriesKey(path);
+    return !series.empty() && path.substr(series.size()).starts_with(modelTestTag);
 }
 
 std::string seriesKey(const std::string& path) {

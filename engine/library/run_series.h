@@ -12,6 +12,9 @@ namespace ringside {
 /// The runs of one scaling series are ordinary run files whose names share a prefix, such as
 /// "series-20260314-093000123_". So a series needs no index and survives copying and the trash.
 std::string newSeriesPrefix();
+/// The same for a test of the performance model, whose runs replace earlier ones in the charts.
+std::string newModelTestPrefix();
+bool isModelTestRun(const std::string& path);
 /// The path up to the end of its series prefix; empty if it has none.
 std::string seriesKey(const std::string& path);
 

@@ -2,6 +2,7 @@
 #include "engine/results/run_analysis.h"
 
 #include "engine/record/measured_scenario.h"
+#include "engine/results/training_target.h"
 #include "engine/scenario/cluster/network_as_measured.h"
 #include "engine/scenario/code/script_trace.h"
 
@@ -38,13 +39,10 @@ RunAnalysis::RunAnalysis(
 
 /// Before its first epoch ends, a model may simply not have learned yet.
 void RunAnalysis::add(std::span<const EvaluationRow> evaluations) {
-    constexpr double margin = 0.02; // test sets are only roughly balanced
     if (evaluations.empty())
         return;
     const EvaluationRow& last = evaluations.back();
-    const double guessing = 1.0 / std::max(2, phases().last().scenario.model.layers.back());
-    m_guessingAccuracy
-        = last.epoch > 0 && last.testAccuracy <= guessing + std::min(margin, guessing / 5)
+    m_guessingAccuracy = last.epoch > 0 && isGuessing(phases().last().scenario, last.testAccuracy)
         ? std::optional(last.testAccuracy)
         : std::nullopt;
 }

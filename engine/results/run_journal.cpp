@@ -48,7 +48,7 @@ RunJournal::RunJournal(const Scenario& scenario, const RunPlan& plan,
         m_eager.emplace(scenario);
     if (hasSampleEpochs(scenario) && plan.stepsPerEpoch > 0)
         m_sampleEpochs.emplace(plan, scenario.cluster.workers);
-    if (test && measuresDrift(scenario))
+    if (test && plan.diagnostics && measuresDrift(scenario))
         m_drift.emplace(scenario, firstWeights(scenario, plan));
     if (m_recorder) {
         m_data = dataToRecord(scenario, test != nullptr);

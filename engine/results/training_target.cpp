@@ -13,6 +13,12 @@ const EvaluationRow* firstWithAccuracy(std::span<const EvaluationRow> rows, doub
     return found == rows.end() ? nullptr : &*found;
 }
 
+bool isGuessing(const Scenario& scenario, double accuracy) {
+    constexpr double margin = 0.02; // test sets are only roughly balanced
+    const double guessing = 1.0 / std::max(2, scenario.model.layers.back());
+    return accuracy <= guessing + std::min(margin, guessing / 5);
+}
+
 Step stepsTrained(const EvaluationRow& row, const RunRow& run) {
     return std::llround(row.epochsTrained() * static_cast<double>(run.stepsPerEpoch));
 }

@@ -26,6 +26,9 @@ struct TargetReached {
 /// The first evaluation with at least this accuracy; null if there is none.
 const EvaluationRow* firstWithAccuracy(std::span<const EvaluationRow>, double accuracy);
 
+/// Whether a classifier with this test accuracy has learned nothing.
+bool isGuessing(const Scenario&, double accuracy);
+
 /// The steps since training began, at an evaluation that does not end the run.
 Step stepsTrained(const EvaluationRow&, const RunRow&);
 

@@ -138,6 +138,7 @@ RunResult simulate(const Scenario& scenario, const SimulateOptions& options) {
         = planOf(scenario, options.samples > 0 ? options.samples : trainingSamples(scenario),
             options.measuredSeconds, options.fork ? options.fork->training : nullptr);
     plan.userCode = options.userCode;
+    plan.diagnostics = options.diagnostics;
     requireSimulable(scenario, options, plan);
     const auto train = options.train ? loadData(scenario, Part::Train) : nullptr;
     const auto test = options.train ? loadData(scenario, Part::Test) : nullptr;

@@ -15,6 +15,7 @@ class UserCode;
 struct SimulateOptions {
     bool train = false; ///< compute the real gradients, too
     bool causes = true; ///< find out why nodes waited; half of the work
+    bool diagnostics = true; ///< see RunPlan; the weights do not depend on it
     StepEstimator verdict; ///< if set, finds the run's largest cost with it
     std::string recordPath; ///< empty: no record
     std::string version;

@@ -34,7 +34,7 @@ EagerWorker::EagerWorker(
         m_counter.emplace(m_appliedTotal);
     if (isFederated(m_settings))
         m_local.emplace(replica);
-    if (replica.trains() && measuresDrift(scenario))
+    if (replica.trains() && replica.plan().diagnostics && measuresDrift(scenario))
         m_clean.emplace(static_cast<std::size_t>(replica.parameters()), node.workers());
 }
 

@@ -277,7 +277,7 @@ void Replica::divideWeights(int replicas) {
 }
 
 std::uint64_t Replica::fingerprint() const {
-    return ringside::fingerprint(m_weights);
+    return m_plan.diagnostics ? ringside::fingerprint(m_weights) : 0;
 }
 
 void Replica::done(Step step, bool owner) {

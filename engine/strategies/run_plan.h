@@ -20,6 +20,7 @@ struct RunPlan {
     Step steps = 0; ///< that are trained: of a fork, those from its start on
     double measuredSeconds = 0; ///< calibrated batch time, for compute kind "measured"
     bool native = false; ///< no emulation: messages take what the host's sockets take
+    bool diagnostics = true; ///< drift and the fingerprints of replicas are computed
     std::shared_ptr<const TrainingStart> start; ///< null: weights from the seed, at step 0
     std::shared_ptr<const std::vector<LiveChange>> changes; ///< planned; null: none
     std::shared_ptr<const UserCode> userCode; ///< required if the scenario has Python code

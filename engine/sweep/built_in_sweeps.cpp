@@ -10,7 +10,7 @@ BuiltInSweep priceSweep() {
     return {"accuracy-price", "When does relaxed synchronization cost accuracy?", R"({
   "ringside_sweep": 1,
   "scenario": { "name": "accuracy-price",
-    "notes": "Each worker is 5 ms slower than the previous one. Do momentum and non-IID data change what it costs not to wait?",
+    "notes": "Each worker is 5 ms slower than the previous one. Do momentum and non-IID data change what it costs not to wait? The learning rate is not tuned: at 0.03 instead of 0.1, solo with momentum loses about 3 points instead of 16.",
     "architecture": { "kind": "ring" },
     "cluster": { "workers": 8, "bandwidth_bits_per_s": 1e8, "segment_bytes": 8192,
       "compute": { "kind": "fixed", "seconds": 0.02 },
@@ -54,7 +54,7 @@ std::vector<BuiltInSweep> unlistedSweeps() {
             R"({
   "ringside_sweep": 1,
   "scenario": { "name": "speed-accuracy",
-    "notes": "Compute times are log-normal, as in video training (coefficient of variation 0.57). A small quorum waits less but applies stale gradients; periodic full rounds bound the staleness. full_round_every 0 means never.",
+    "notes": "Compute times are log-normal, as in video training (coefficient of variation 0.57). A small quorum waits less but applies stale gradients; periodic full rounds bound the staleness. full_round_every 0 means never. A quorum of 1 costs about 1 point, and nothing at a third of the learning rate.",
     "architecture": { "kind": "eager-quorum", "quorum": 2 },
     "cluster": { "workers": 8, "compute": { "kind": "lognormal", "mean_s": 0.05, "cv": 0.57 } },
     "training": { "batch": 25, "epochs": 5, "learning_rate": 0.1, "epoch_by": "samples" } },

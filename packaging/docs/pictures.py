@@ -159,17 +159,25 @@ def class_eager(space: Workspace, path: Path) -> None:
                ("Architecture", "Eager, solo"))
 
 
-def class_price(space: Workspace, path: Path) -> None:
+def solo_with_price(space: Workspace, path: Path, training: str, stragglers: str) -> None:
     with space.gui() as gui:
-        for control, choice in (("Workers", "8"), ("Training", "momentum"), ("Stragglers", "delay grows"),
+        for control, choice in (("Workers", "8"), ("Training", training), ("Stragglers", stragglers),
                                 ("Architecture", "Eager, solo")):
             gui.do("choose", control, choice)
         gui.do("click", "Run")
-        gui.wait_for("points lower")
+        gui.wait_for("untuned")
         pause_at(gui, 5, 2)
         gui.do("click", "Lecture view")
         gui.do("tab", "Accuracy")
         grab(gui, path)
+
+
+def class_sooner(space: Workspace, path: Path) -> None:
+    solo_with_price(space, path, "plain SGD", "one straggler × 4")
+
+
+def class_price(space: Workspace, path: Path) -> None:
+    solo_with_price(space, path, "momentum", "video-like")
 
 
 def why(space: Workspace, path: Path) -> None:
@@ -313,7 +321,7 @@ def playground(space: Workspace, path: Path) -> None:
         }}
         await page.waitForFunction(() => !document.getElementById('curve-note').textContent.includes('…'));
         await page.click('#play');
-        await tab.waitForText('#price', '(five seeds)');
+        await tab.waitForText('#price', 'untuned');
         await page.screenshot({{ path: {json.dumps(str(path))} }});
         await browser.close();"""
     subprocess.run(["node", "--input-type=module", "-e", script], cwd=tests, check=True,
@@ -438,7 +446,7 @@ PICTURES: dict[str, Callable[[Workspace, Path], None]] = {"ring-and-eager.gif": 
                  paper_send_order, paper_eager, paper_baselines, paper_accuracy, paper_drift, paper_federated,
                  animation_ring, animation_families, playground,
                  timeline, torchrun, tutorial_one_bucket, tutorial_overlap, tutorial_straggler, class_server,
-                 class_straggler, class_eager, class_price, tried, why, measured)}
+                 class_straggler, class_eager, class_sooner, class_price, tried, why, measured)}
 
 
 def reduce_colours(source: Path, target: Path) -> None:

@@ -21,9 +21,9 @@ interface CurveData {
   title: string; source: string; axis: string; conclusion: string; details: string; note: string; settings: string; pending: boolean; version: number;
   xTicks: [number, string][]; yTicks: [number, string][]; cursor?: [number, string]; limit: [number, string] | null; marks: [number, number, string][];
   series: { name: string; hue: number; dashed: boolean; faint?: boolean; points: [number, number, boolean, number][] }[];
-  tried?: [string, number][]; answersQuestion?: boolean;
+  tried?: [string, number][]; answersQuestion?: boolean; crossings?: [number, number, string][];
 }
-interface PriceAnswer { text: string; missing: string[]; isLong?: boolean; chart?: CurveData | null }
+interface PriceAnswer { text: string; explanation?: string; missing: string[]; isLong?: boolean; chart?: CurveData | null }
 interface Change {
   request: BaselineLinks & { control?: string; index?: number; set?: string; scenario?: string; baselineEntry?: number; choices?: string; layout?: number; slow?: number };
   /** Starts the message if the engine refuses it. */

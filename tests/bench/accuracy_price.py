@@ -12,7 +12,8 @@ from numpy_training import Trainer, accuracy
 SEEDS = range(1, 6)
 STUDENT_T = 3.495  # two-sided 97.5 % for five seeds, as in the GUI
 SETUP = "simulate first-run --train --json --set workers=8 --set stragglers=[{kind:linear_skew,step_s:0.005}]"
-TRAININGS = {"Plain SGD": "", "Momentum 0.9": "--set momentum=0.9", "Adam": "--set optimizer=adam --set lr=0.001",
+TRAININGS = {"Plain SGD": "", "Momentum, rate 0.03": "--set momentum=0.9 --set lr=0.03",
+             "Momentum, rate 0.1": "--set momentum=0.9", "Adam": "--set optimizer=adam --set lr=0.001",
              "Non-IID data": "--set deal=by_class"}
 VARIANTS = {"Ring": "", "Eager, solo": "--architecture eager-solo", "Eager, majority": "--architecture eager-majority",
             "Eager, quorum 2": "--architecture eager-quorum --set quorum=2",

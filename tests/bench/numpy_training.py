@@ -40,8 +40,8 @@ class Optimizer:
 
     def step(self, gradient: np.ndarray) -> np.ndarray:
         if self.training != "Adam":
-            self.mean = (0.9 if self.training == "Momentum 0.9" else 0) * self.mean + gradient
-            return 0.1 * self.mean
+            self.mean = (0.9 if self.training.startswith("Momentum") else 0) * self.mean + gradient
+            return (0.03 if self.training == "Momentum, rate 0.03" else 0.1) * self.mean
         self.count += 1
         self.mean = 0.9 * self.mean + 0.1 * gradient
         self.square = 0.999 * self.square + 0.001 * gradient**2

@@ -72,9 +72,8 @@ def class_tutorial(manual):
     yield "]' # {} s per epoch", times[3]
     yield "]' # {} ms per epoch", times[4]
     price = manual.sweep_of("guide/class-tutorial.md", "price")
-    yield "| Ring | {} s |", price("whole_epoch_s", "ring")
-    yield "| Eager, solo | {} ms |", 1000 * price("whole_epoch_s", "eager-solo")
-    yield "| Eager, majority | {} s |", price("whole_epoch_s", "eager-majority")
+    for text, kind in (("Solo's epochs are {} times", "eager-solo"), ("Its epochs are {} times", "eager-majority")):
+        yield text, price("whole_epoch_s", "ring") / price("whole_epoch_s", kind)
     yield "the epoch is {} times as fast", 1000 * times[3] / times[4]
     steps, compute, hops, chunk, rate, latency, epoch = read(
         "{} steps x ({} ms compute + {} hops x ({} kB / {} Mbit/s + {} us)) = {} ms",

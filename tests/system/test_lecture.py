@@ -63,7 +63,7 @@ class Lecture(unittest.TestCase):
             if any(re.search(pattern, text) for text in texts):
                 return
             for offer in (text for text in texts if text.startswith("Compare what they learn")):
-                if re.search("ccuracy|against", pattern):  # on a slow processor, the price is a button
+                if re.search("ccuracy|untuned", pattern):  # on a slow processor, the price is a button
                     self.gui.ask("click", offer)
                     self.gui.ask("tab", "Tried")
             self.assertLess(time.monotonic(), deadline, f"{pattern!r} is not among {texts}")
@@ -94,23 +94,20 @@ class Lecture(unittest.TestCase):
         self.shows(r"^2\.21 s per epoch: 3\.1× as long")
         pointer.choose("Architecture", "Eager, solo", TOOLTIP_S)
         self.shows(r"^7\d\d ms per epoch: 2\.8× as fast as Ring")
-        self.shows("^No clear difference in accuracy")
+        self.shows(r"^Reaches 7\d % accuracy about (2\.5|3|3\.5)× as fast, with no clear difference at the end")
         pointer.click("Compare two", rest_s=TOOLTIP_S)
         self.shows(r"2\.8\d? ?(×|times)")
         pointer.press("alt+1")
-        pointer.choose("Architecture", "Ring allreduce")
-        pointer.choose("Training", "momentum 0.9")
-        pointer.choose("Stragglers", "delay grows with rank")
-        self.shows(r"^1\.58 s per epoch")
-        self.wait_for_steps("1.58 s")
-        pointer.choose("Architecture", "Eager, solo")
-        self.shows(r"^9\d\d ms per epoch: 1\.7× as fast as Ring \(1\.58 s\)")
-        self.shows(r"^Accuracy is [\d.]+ points lower after 20 epochs: (6|7[0-5])[\d.]* % against 8[34]")
         pointer.click("BaselineButton")
         pointer.click("always Ring", rest_s=0.5)
+        pointer.choose("Stragglers", "video-like compute times")
+        self.shows(r"^\d+ ms per epoch: 2\.0× as fast as Ring")
+        self.shows(r"eaches 7\d % accuracy about 1\.[5-8]× as fast.*\(rate 0\.1, untuned\)")
+        pointer.choose("Training", "momentum 0.9")
+        self.shows(r"^Ends [234] points lower, (at|and takes) .* accuracy \(rate 0\.03, untuned\)")
         pointer.choose("Architecture", "Eager, majority")
-        self.shows(r"^1\.3\d? s per epoch: 1\.2× as fast as Ring \(1\.58 s\)")
-        self.shows(r"after 20 epochs: (79|8[0-3])\.\d % against 8[34]")
+        self.shows(r"per epoch: 1\.4× as fast as Ring")
+        self.wait_for_steps("majority")
         self.resume_after_a_crash()
 
     def has_saved(self, architecture):
@@ -132,7 +129,7 @@ class Lecture(unittest.TestCase):
         def is_restored():
             """The chart's last point may be from a second before the crash."""
             *answer, chart = self.results()
-            return answer == before[:2] and "Ring, emulated: 1.58 at 8" in chart
+            return answer == before[:2] and "majority, emulated" in chart
 
         self.until(is_restored)
         self.pointer.click("Menu")
@@ -165,7 +162,7 @@ class Lecture(unittest.TestCase):
         pointer.choose("Architecture", "Gossip")
         self.shows(r"s per epoch: .* 1 server, S0 at 1 Gbit")
         self.wait_for_steps("Gossip")
-        self.shows("^No clear difference in accuracy")  # the picture moves when the price arrives
+        self.shows("untuned")  # the picture moves when the price arrives
         self.rest_on(1, 1)
         self.click_in_popover("Freeze")
         self.until(lambda: re.match(r"W0: 100 ?.%; W1: frozen", self.gui.ask("describe", "WaitingStrip")))

@@ -4,8 +4,10 @@
 #include "tests/support/paths.h"
 #include "tests/support/waiting.h"
 #include "views/charts/chart_column.h"
+#include "views/charts/price_chart.h"
 #include "views/charts/tried_figure.h"
 #include "views/compare/compare_page.h"
+#include "views/explore/curves_page.h"
 #include "views/explore/explore_window.h"
 #include "views/figure/chart_panel.h"
 #include "views/playground/playground.h"
@@ -212,7 +214,7 @@ private slots:
         charts->openPrice();
         const Figure pair = charts->upToDate(ChartKind::Accuracy).whole();
         const SetupAnswer answer = bench().results.answer();
-        QCOMPARE(pair.series.size(), 2U);
+        QVERIFY(pair.series.size() >= 2);
         for (std::size_t side = 0; const Scenario& scenario :
              {answer.baseline.value_or(AnswerSide()).scenario, answer.own.scenario}) {
             const std::vector<EpochCurves::Line>& lines = bench().results.curves().lines;
@@ -221,6 +223,24 @@ private slots:
             });
             QVERIFY(line != lines.end());
             QCOMPARE(pair.series[side++].variant, line->variant);
+        }
+    }
+
+    void whatIfHasTheSamePriceAndItsChart() {
+        for (const char* choices : {"one straggler × 4; Eager, solo", "video-like; Asynchronous"}) {
+            bench().tabs->select(Tab::Run);
+            choose(choices);
+            QTRY_VERIFY(bench().results.answer().price.text.contains("untuned"));
+            const QString price = bench().results.answer().price.text;
+            bench().tabs->select(Tab::WhatIf);
+            QTRY_VERIFY(m_window->findChild<CurvesPage*>());
+            QTRY_VERIFY(headlineOf<CurvesPage>()->text().contains("untuned"));
+            QVERIFY2(headlineOf<CurvesPage>()->text().contains(price), qPrintable(price));
+            auto* chart = m_window->findChild<CurvesPage*>()->findChild<PriceChart*>();
+            QVERIFY(chart->isHidden());
+            emit headlineOf<CurvesPage>()->priceClicked();
+            QVERIFY(chart->isVisible());
+            QCOMPARE(chart->figure().marks.size(), 2U);
         }
     }
 

@@ -136,6 +136,8 @@ void ChartColumn::openPrice() {
         return;
     if (!m_results.price().isMemory())
         m_results.price().acceptOffer();
+    m_pairClock = LearningClock::Seconds;
+    wanted({kind});
     choose(kind, true);
     m_showsPair = !m_lecture;
     requestPairCurves();

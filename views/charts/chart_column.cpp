@@ -2,7 +2,7 @@
 #include "views/charts/chart_column.h"
 
 #include "views/charts/live_epoch.h"
-#include "views/charts/memory_purpose_figure.h"
+#include "views/charts/price_chart.h"
 #include "views/charts/tried_panel.h"
 #include "views/figure/chart_panel.h"
 #include "views/figure/log_axis.h"
@@ -119,27 +119,11 @@ void ChartColumn::requestPairCurves() {
 }
 
 std::optional<Figure> ChartColumn::pairFigure(ChartKind kind) {
-    const PriceModel& price = m_results.price();
-    const SetupAnswer& answer = m_results.answer();
-    const std::optional<PricePair<Scenario>>& pair = price.pair();
-    const bool isTrained = kind == learningChart() && price.state() == PriceModel::State::Trained;
-    if (!pair || !answer.baseline || !(m_lecture || m_showsPair)
-        || !(isTrained || kind == ChartKind::Memory))
+    if (!m_results.answer().baseline || !(m_lecture || m_showsPair))
         return std::nullopt;
-    const ResultNames named = nameResults(std::vector(pair->begin(), pair->end()),
-        {.style = NameStyle::Brief, .showsLearning = true, .current = 1});
-    QStringList names = named.names;
-    const QStringList main{named.differences[0].value(0), named.differences[1].value(0)};
-    if (kind == ChartKind::Memory && main[0] != main[1] && !main.contains(QString()))
-        names = main; // longer names would leave no space for the bars
-    if (kind == ChartKind::Memory)
-        return memoryPurposeFigure(*pair, names);
-    Figure figure
-        = learningFigure(price.runs(), names, {answer.baseline->colour, answer.own.colour},
-            price.hasTimes() ? m_pairClock : LearningClock::Epochs);
-    if (!price.hasTimes())
-        figure.subjects.clear(); // they have a stand-in for the cluster
-    return figure;
+    if (kind == learningChart())
+        return pairLearningFigure(m_results.price(), m_results.answer(), m_pairClock);
+    return kind == ChartKind::Memory ? pairMemoryFigure(m_results.price()) : std::nullopt;
 }
 
 ChartChoice ChartColumn::choice() const {

@@ -125,7 +125,7 @@ private:
     Theme m_theme = Theme::light();
 
     QString m_shownAnswer; ///< the headline and the price when the charts last heard of them
-    LearningClock m_pairClock = LearningClock::Epochs;
+    LearningClock m_pairClock = LearningClock::Seconds;
     bool m_showsPair = false; ///< outside the lecture view too, after a click on the price
     QWidget* m_timeline = nullptr;
     bool m_showsTimeline = false; ///< in place of m_currentTab

@@ -155,7 +155,11 @@ EvaluationStore::Training EvaluationStore::trainToTarget(
     if (const std::optional<Training> known = lookUp(key))
         return *known;
     const RunResult result = simulate(scenario,
-        {.train = true, .causes = false, .keepGoing = keepGoing, .untilAccuracy = target});
+        {.train = true,
+            .causes = false,
+            .diagnostics = false,
+            .keepGoing = keepGoing,
+            .untilAccuracy = target});
     if (!keepGoing())
         throw RunStopped();
     Training training;

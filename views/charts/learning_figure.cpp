@@ -14,11 +14,9 @@
 
 #include <QCoreApplication>
 #include <QLocale>
-#include <QPolygonF>
 
 #include <algorithm>
 #include <cmath>
-#include <numeric>
 
 namespace ringside {
 
@@ -184,24 +182,39 @@ QString currentValue(const RunStore& store, LearningQuantity quantity) {
         : QLocale().toString(points.back().y(), 'g', 3);
 }
 
-/// The kth point is the mean of the seeds' kth evaluations.
 FigureSeries meanOfSeeds(const SeededRuns& runs, LearningClock clock) {
     FigureSeries series{.architecture = runs.scenario.architecture.kind};
-    for (std::size_t index = 0; !runs.bySeed.empty(); ++index) {
-        QPolygonF points;
-        for (const auto& [seed, rows] : runs.bySeed) {
-            if (index >= rows.size())
-                return series;
-            points << QPointF(clock == LearningClock::Seconds ? rows[index].at.seconds()
-                                                              : rows[index].epochsTrained(),
-                runs.qualityOf(rows[index]));
-        }
-        series.points << std::accumulate(points.begin(), points.end(), QPointF())
-                / static_cast<double>(points.size());
-        series.bandLow << points.boundingRect().top();
-        series.bandHigh << points.boundingRect().bottom();
+    for (const MeanEvaluation& mean : runs.meanCurve()) {
+        series.points << QPointF(
+            clock == LearningClock::Seconds ? mean.seconds : mean.epochs, mean.quality);
+        series.bandLow << mean.low;
+        series.bandHigh << mean.high;
     }
     return series;
+}
+
+/// A line at the target, and where each of the figure's two curves crosses it.
+void addTarget(Figure& figure, const TimeToQuality& time, const Scenario& scenario) {
+    double end = 0;
+    for (const std::size_t side : {0U, 1U}) {
+        const FigureSeries curve = figure.series[side];
+        end = std::max(end, curve.points.back().x());
+        figure.series.push_back({.name = LearningFigureText::tr("%1 at the target").arg(curve.name),
+            .architecture = curve.architecture,
+            .line = Qt::NoPen,
+            .strength = curve.strength,
+            .marker = side == 0 ? Marker::Square : Marker::Circle,
+            .points = {{time.seconds[side], time.target}},
+            .variant = curve.variant});
+        figure.marks.push_back({time.seconds[side], durationText(time.seconds[side])});
+    }
+    const QString name
+        = LearningFigureText::tr("target: %1").arg(qualityText(scenario, time.target));
+    figure.series.push_back({.name = name,
+        .endLabel = name,
+        .line = Qt::DotLine,
+        .width = 1.2,
+        .points = {{0, time.target}, {end, time.target}}});
 }
 
 } // namespace
@@ -226,6 +239,9 @@ Figure learningFigure(const PricePair<SeededRuns>& pair, const QStringList& name
             {series.name, {runs.scenario}, {runKindText(RunKind::Simulated)}});
         figure.series.push_back(std::move(series));
     }
+    if (const auto learning = pricedLearning(pair, clock == LearningClock::Seconds);
+        learning && learning->time)
+        addTarget(figure, *learning->time, pair[1].scenario);
     figure.naming.showsLearning = figure.labelsAtEnds = figure.fixedStyles = true;
     figure.naming.ignored = {"seed"};
     figure.note = LearningFigureText::tr("Bands: five seeds");

@@ -21,14 +21,15 @@ Scenario withSeedIndex(Scenario scenario, std::size_t index) {
     return scenario;
 }
 
-void trainSeeds(SeededRuns& runs, const std::function<bool()>& keepGoing) {
+/// All ten trainings share the cores.
+void trainSeeds(PricePair<SeededRuns>& pair, const std::function<bool()>& keepGoing) {
     const auto trainOne = [&](std::size_t index) {
         return EvaluationStore::instance().evaluations(
-            withSeedIndex(runs.scenario, index), keepGoing);
+            withSeedIndex(pair[index / priceSeeds].scenario, index % priceSeeds), keepGoing);
     };
-    sideBySide(priceSeeds, trainOne, [&](std::size_t index, std::vector<EvaluationRow> rows) {
-        if (!rows.empty())
-            runs.bySeed[runs.scenario.seed + index] = std::move(rows);
+    sideBySide(2 * priceSeeds, trainOne, [&](std::size_t index, std::vector<EvaluationRow> rows) {
+        if (SeededRuns& runs = pair[index / priceSeeds]; !rows.empty())
+            runs.bySeed[runs.scenario.seed + index % priceSeeds] = std::move(rows);
     });
 }
 
@@ -40,7 +41,7 @@ double processorSecondsToTrain(const Scenario& scenario, const std::function<boo
     constexpr double probeSeconds = 0.04;
     double start = 0, spent = 0, share = 0;
     Step firstStep = 0;
-    SimulateOptions options{.train = true, .causes = false};
+    SimulateOptions options{.train = true, .causes = false, .diagnostics = false};
     options.progress = [&](Step done, const RunRow& run, Time) {
         if (start == 0) {
             start = threadSeconds();
@@ -65,7 +66,7 @@ PriceModel::PriceModel() {
 void PriceModel::clear() {
     m_state = State::Idle;
     m_pair.reset();
-    m_text.clear();
+    m_line = {};
     m_canTrain = m_hasSameUpdates = false;
     m_expectedSeconds = 0;
     m_job.cancel();
@@ -82,7 +83,7 @@ void PriceModel::setPair(const Scenario& baseline, const Scenario& current) {
     m_hasSameUpdates = plan.hasSameUpdates;
     m_hasTimes = plan.hasTimes;
     m_canTrain = plan.canTrain;
-    m_text = plan.text;
+    m_line = {plan.text};
     if (!m_hasSameUpdates)
         requestRuns();
 }
@@ -104,7 +105,8 @@ void PriceModel::acceptOffer() {
 
 void PriceModel::train(double maxSeconds) {
     m_state = State::Training;
-    m_job.start([this, maxSeconds, wanted = m_runs](const LatestJob::Control& job) {
+    m_job.start([this, maxSeconds, wanted = m_runs, hasTimes = m_hasTimes](
+                    const LatestJob::Control& job) {
         PricePair<SeededRuns> runs = wanted;
         double seconds = 0;
         for (const SeededRuns& side : runs)
@@ -115,27 +117,27 @@ void PriceModel::train(double maxSeconds) {
                 m_expectedSeconds = seconds;
                 m_state = State::Offered;
             });
-        for (SeededRuns& side : runs)
-            trainSeeds(side, job.keepGoing);
-        job.post([this, runs] {
+        trainSeeds(runs, job.keepGoing);
+        job.post([this, runs, line = learningPrice(runs, hasTimes)] {
             m_runs = runs;
             m_state = State::Trained;
             if (!m_hasSameUpdates)
-                m_text = qualityPriceText(runs);
+                m_line = line;
         });
     });
 }
 
-QString PriceModel::text() const {
+PriceLine PriceModel::line() const {
     if (m_hasSameUpdates || m_state == State::Idle || m_state == State::Trained)
-        return m_text;
+        return m_line;
     if (m_state == State::Training)
-        return qualityPriceText(m_runs, 0);
+        return learningPrice(m_runs, m_hasTimes, 0);
     if (m_state == State::Failed)
-        return tr("Cannot compare what they learn: %1").arg(m_job.error());
-    return m_expectedSeconds > 0 ? tr("Compare what they learn (about %1 of processor time)")
-                                       .arg(durationText(std::round(m_expectedSeconds)))
-                                 : tr("Compare what they learn");
+        return {tr("Cannot compare what they learn: %1").arg(m_job.error())};
+    return {m_expectedSeconds > 0 ? tr("Compare what they learn (about %1 of processor time)")
+                                        .arg(durationText(std::round(m_expectedSeconds)))
+                                  : tr("Compare what they learn"),
+        true};
 }
 
 } // namespace ringside

@@ -34,9 +34,9 @@ public:
     /// Whether the times of those runs are those of the setups.
     bool hasTimes() const { return m_hasTimes; }
     bool isMemory() const { return m_hasSameUpdates; }
-    /// Empty if there is no price.
-    QString text() const;
-    PriceLine line() const { return {text(), !m_hasSameUpdates && m_state == State::Offered}; }
+    /// Without a text if there is no price.
+    PriceLine line() const;
+    QString text() const { return line().text; }
 
 signals:
     void changed();
@@ -48,7 +48,7 @@ private:
     PricePair<SeededRuns> m_runs;
     State m_state = State::Idle;
     bool m_hasSameUpdates = false, m_canTrain = false, m_hasTimes = false;
-    QString m_text;
+    PriceLine m_line;
     double m_expectedSeconds = 0; ///< of the offered training; 0 if unknown
     LatestJob m_job{8}; ///< yields to the GUI thread, but not to the estimates
 };

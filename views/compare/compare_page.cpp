@@ -7,6 +7,7 @@
 #include "engine/scenario/code/script_trace.h"
 #include "engine/scenario/presets/cluster_links.h"
 #include "engine/scenario/workload.h"
+#include "views/charts/price_chart.h"
 #include "views/code/consent_dialog.h"
 #include "views/compare/compare_toolbar.h"
 #include "views/compare/comparison_words.h"
@@ -82,6 +83,7 @@ ComparePage::ComparePage(
     , m_variants(new VariantBar(m_comparison))
     , m_headline(new Headline)
     , m_body(new QStackedWidget)
+    , m_priceChart(new PriceChart(m_answers.price(), m_body))
     , m_replay(new ReplayView(m_comparison, m_toolbar->clock()))
     , m_table(new ResultTableView(tr("Scenarios and results of the variants")))
     , m_summary(wrappedLabel({}, "value", this))
@@ -96,8 +98,8 @@ ComparePage::ComparePage(
     column->setSpacing(4);
     m_summary->setFocusPolicy(Qt::TabFocus); // for screen readers
     for (QWidget* part :
-        QWidgetList{m_toolbar, m_variants, m_headline, m_body, m_summary, m_warnings})
-        column->addWidget(part, part == m_body ? 1 : 0);
+        QWidgetList{m_toolbar, m_variants, m_headline, m_body, m_priceChart, m_summary, m_warnings})
+        column->addWidget(part, part == m_body || part == m_priceChart ? 1 : 0);
 
     m_refresh.setSingleShot(true);
     m_refresh.setInterval(100);
@@ -109,7 +111,8 @@ ComparePage::ComparePage(
     connect(&m_comparison, &Comparison::changed, this, schedule);
     connect(&BackgroundEstimates::instance(), &BackgroundEstimates::changed, this, schedule);
     connect(&m_answers, &AnswerModel::changed, this, &ComparePage::showAnswer);
-    connect(m_headline, &Headline::priceClicked, &m_answers.price(), &PriceModel::acceptOffer);
+    connect(m_headline, &Headline::priceClicked, this,
+        [this] { m_priceChart->toggle(m_answers.answer()); });
     connect(&m_sweep, &SweepRunner::stateChanged, this, &ComparePage::refresh);
     connect(m_variants, &VariantBar::edited, this, [this](const std::vector<Variant>& variants) {
         change([&](Comparison::Settings& settings) { settings.variants = variants; });
@@ -207,6 +210,7 @@ void ComparePage::setTheme(const Theme& theme) {
     m_variants->setTheme(theme);
     m_replay->setTheme(theme);
     m_table->setTheme(theme);
+    m_priceChart->setTheme(theme);
     if (m_sweepView)
         m_sweepView->setTheme(theme);
 }
@@ -481,6 +485,7 @@ void ComparePage::showBody() {
 void ComparePage::showAnswer() {
     m_headline->setAnswer(m_answers.answer());
     m_headline->setHidden(m_answers.answer().lead.isEmpty());
+    m_priceChart->follow(m_answers.answer());
 }
 
 void ComparePage::showSummary(const RunSet& results) {

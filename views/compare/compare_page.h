@@ -17,6 +17,7 @@ namespace ringside {
 
 class CompareToolbar;
 class Headline;
+class PriceChart;
 class ReplayView;
 class SweepForm;
 class SweepView;
@@ -110,6 +111,7 @@ private:
     VariantBar* m_variants;
     Headline* m_headline;
     QStackedWidget* m_body;
+    PriceChart* m_priceChart;
     ReplayView* m_replay;
     ResultTableView* m_table;
     SweepForm* m_form = nullptr; ///< created on first use, like the next

@@ -112,9 +112,9 @@ QString targetText(const ComparedRun& run, double target) {
         return {};
     const auto seconds = secondsToTarget(result, target);
     return seconds ? ComparisonText::tr("%1 after %2")
-                         .arg(qualityText(result.scenario, target), clusterTimeText(*seconds))
+                         .arg(qualityPhrase(result.scenario, target), clusterTimeText(*seconds))
                    : ComparisonText::tr("missed the target; ended at %1")
-                         .arg(qualityText(result.scenario,
+                         .arg(qualityPhrase(result.scenario,
                              qualityOf(result.scenario, result.evaluations.back())));
 }
 

@@ -220,7 +220,7 @@ QStringList settingWords(
     return differenceWords({setting.path, setting.label, {}, setting.first}, first, first);
 }
 
-QString qualityText(const Scenario& scenario, double quality) {
+QString qualityPhrase(const Scenario& scenario, double quality) {
     return isRegression(scenario)
         ? ComparisonText::tr("loss %1").arg(QLocale().toString(quality, 'g', 4))
         : ComparisonText::tr("%1 accuracy").arg(percent(quality));

@@ -33,7 +33,7 @@ QStringList differenceWords(const ScenarioDifference& row, const Scenario& a, co
 QStringList settingWords(
     const ScenarioDifference& setting, const Scenario& first, const Scenario& scenario);
 /// "80.7 % accuracy", or a loss for a regression.
-QString qualityText(const Scenario& scenario, double quality);
+QString qualityPhrase(const Scenario& scenario, double quality);
 /// Always in seconds, so that the times of all variants share a unit.
 QString clusterTimeText(double seconds);
 /// Whether the accuracies differ by more than chance, as far as one run each can tell; empty where

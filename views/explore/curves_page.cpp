@@ -2,6 +2,7 @@
 #include "views/explore/curves_page.h"
 
 #include "views/advice/advice_panel.h"
+#include "views/charts/price_chart.h"
 #include "views/explore/cursor_bars.h"
 #include "views/explore/equation_text.h"
 #include "views/explore/what_if_chart.h"
@@ -28,6 +29,7 @@ CurvesPage::CurvesPage(WhatIfModel& model, const Measurements& measurements, Adv
     , m_measurements(measurements)
     , m_conclusion(new Headline)
     , m_chart(new WhatIfChart(model))
+    , m_priceChart(new PriceChart(m_price, m_chart))
     , m_cursorTitle(new ElidedLabel("panelTitle"))
     , m_bars(new CursorBars)
     , m_whyButton(new QPushButton(tr("Why?")))
@@ -42,6 +44,7 @@ CurvesPage::CurvesPage(WhatIfModel& model, const Measurements& measurements, Adv
     m_column->setContentsMargins({});
     m_column->addWidget(m_conclusion);
     m_column->addWidget(m_chart, 1);
+    m_column->addWidget(m_priceChart, 1);
     m_column->addLayout(details);
     auto* scroll = new QScrollArea; // for small screens and large fonts
     scroll->setWidget(m_column->parentWidget());
@@ -58,7 +61,7 @@ CurvesPage::CurvesPage(WhatIfModel& model, const Measurements& measurements, Adv
         showCurves();
     });
     m_priceDelay.setSingleShot(true);
-    m_priceDelay.setInterval(300);
+    m_priceDelay.setInterval(100);
     connect(&m_priceDelay, &QTimer::timeout, this, [this] {
         if (QGuiApplication::mouseButtons() != Qt::NoButton)
             return m_priceDelay.start();
@@ -67,7 +70,9 @@ CurvesPage::CurvesPage(WhatIfModel& model, const Measurements& measurements, Adv
         showHeadline();
     });
     connect(&m_price, &PriceModel::changed, this, &CurvesPage::showHeadline);
-    connect(m_conclusion, &Headline::priceClicked, this, &CurvesPage::openPrice);
+    connect(
+        m_conclusion, &Headline::priceClicked, this, [this] { m_priceChart->toggle(m_answer); });
+    connect(&m_model, &WhatIfModel::questionChanged, m_priceChart, &PriceChart::dismiss);
     m_conclusion->baselines()->setEntries([this] { return m_model.question().baselines(); });
     connect(
         m_conclusion->baselines(), &BaselineButton::chosen, &m_model, &WhatIfModel::setBaseline);
@@ -110,7 +115,7 @@ void CurvesPage::arrangeDetails() {
     m_why->setVisible(why);
     m_advice->setVisible(!why);
     m_breakdown->setVisible(!all);
-    m_column->setStretch(2, why || all ? 1 : 0);
+    m_column->setStretch(3, why || all ? 1 : 0);
     showWhy();
 }
 
@@ -127,6 +132,7 @@ void CurvesPage::resizeEvent(QResizeEvent*) {
 void CurvesPage::setTheme(const Theme& theme) {
     m_theme = theme;
     m_chart->setTheme(theme);
+    m_priceChart->setTheme(theme);
     m_bars->setTheme(theme);
     m_advice->setTheme(theme);
     showWhy();
@@ -163,7 +169,6 @@ void CurvesPage::showCurves() {
     m_chart->setFigure(figure);
     m_bars->setCursorPoints(m_model.cursor());
     m_cursorTitle->setText(m_bars->title());
-    showWhy();
 }
 
 void CurvesPage::updatePrice() {
@@ -183,15 +188,8 @@ void CurvesPage::showHeadline() {
     const bool repeats = m_price.isMemory() && m_model.question().result == WhatIfResult::Memory;
     m_answer.price = repeats ? PriceLine() : m_price.line();
     m_conclusion->setAnswer(m_answer, !m_model.own().isOneComputer());
-}
-
-void CurvesPage::openPrice() {
-    const WhatIfResult result
-        = m_price.isMemory() ? WhatIfResult::Memory : WhatIfResult::TimeToTarget;
-    if (m_price.state() == PriceModel::State::Offered)
-        m_price.acceptOffer();
-    else if (std::ranges::count(resultsOf(m_model.own()), result) > 0)
-        m_model.setResult(result);
+    m_priceChart->follow(m_answer);
+    showWhy();
 }
 
 void CurvesPage::showWhy() {
@@ -203,10 +201,12 @@ void CurvesPage::showWhy() {
     if (cursor->isPending)
         return m_why->setPlainText(tr("Simulating …"));
     const WhatIfPoint& point = cursor->curves[0].points.begin()->second;
-    m_why->setHtml(cursor->result == WhatIfResult::Memory
-            ? memoryText(point.setup.scenario)
-            : equationText(
-                point.setup.scenario, point.input, point.estimate, m_measurements, m_theme));
+    const QString& price = m_answer.price.explanation;
+    m_why->setHtml(
+        (price.isEmpty() ? price : QStringLiteral("<p>%1</p>").arg(price.toHtmlEscaped()))
+        + (cursor->result == WhatIfResult::Memory ? memoryText(point.setup.scenario)
+                                                  : equationText(point.setup.scenario, point.input,
+                                                      point.estimate, m_measurements, m_theme)));
 }
 
 void CurvesPage::speakCursor() {

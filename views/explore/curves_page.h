@@ -19,6 +19,7 @@ class AdvicePanel;
 class CursorBars;
 class Headline;
 class MarkupView;
+class PriceChart;
 class WhatIfChart;
 class WhatIfModel;
 struct ChartPoint;
@@ -48,7 +49,6 @@ private:
     void showCurves();
     void updatePrice();
     void showHeadline();
-    void openPrice();
     void showWhy();
     void arrangeDetails();
     double sliderValueAt(double position) const;
@@ -66,6 +66,7 @@ private:
     std::vector<Scenario> m_priced; ///< the baseline and the cursor, or nothing
     Headline* m_conclusion;
     WhatIfChart* m_chart;
+    PriceChart* m_priceChart;
     QLabel* m_cursorTitle;
     CursorBars* m_bars;
     QPushButton* m_whyButton;

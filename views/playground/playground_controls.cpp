@@ -191,7 +191,7 @@ Control modelControl(const ScenarioRequest& request) {
 
 Control trainingControl(const ScenarioRequest& request, const Scenario& scenario) {
     Control control = listControl("training", PlaygroundText::tr("Training"),
-        trainingChoices(request.origin()), trainingText(scenario), scenario);
+        trainingChoices(request), trainingText(scenario), scenario);
     control.hidden = !supports(scenario, Capability::Training);
     return control;
 }

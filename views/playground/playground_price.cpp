@@ -7,6 +7,7 @@
 #include "views/playground/plot_scale.h"
 #include "views/portable/charts/price.h"
 #include "views/portable/scenario/result_names.h"
+#include "views/portable/words/number_text.h"
 
 #include <QLocale>
 
@@ -15,6 +16,9 @@ namespace ringside {
 namespace {
 
 using Json = nlohmann::json;
+
+/// JavaScript's numbers cannot hold the picoseconds of a long run.
+constexpr std::int64_t picosecondsPerMicrosecond = 1'000'000;
 
 /// Five seeds would then take a browser about a minute or more.
 bool isLongTraining(const SeededRuns& runs) {
@@ -32,32 +36,16 @@ std::string seedLink(Scenario scenario, std::size_t index) {
     return scenarioLink(scenario);
 }
 
-/// The mean over the seeds, by epoch.
-std::map<double, double> meanQualities(const SeededRuns& runs) {
-    std::map<double, double> means, counts;
-    for (const auto& [seed, rows] : runs.bySeed) {
-        std::map<double, double> own; // the first evaluation after an epoch is that at its end
-        for (const EvaluationRow& row : rows)
-            if (row.epoch > 0)
-                own.emplace(row.epoch, runs.qualityOf(row));
-        for (const auto& [epoch, quality] : own) {
-            double& mean = means[epoch];
-            mean += (quality - mean) / ++counts[epoch];
-        }
-    }
-    return means;
-}
-
 Json priceChartJson(const PricePair<SeededRuns>& runs, std::size_t seeds) {
-    const std::array means{meanQualities(runs[0]), meanQualities(runs[1])};
+    const std::array means{runs[0].meanCurve(), runs[1].meanCurve()};
     if (means[0].empty() || means[1].empty())
         return nullptr;
     double low = INFINITY, high = 0, last = 0;
     for (const auto& side : means)
-        for (const auto& [epoch, quality] : side) {
-            low = std::min(low, quality);
-            high = std::max(high, quality);
-            last = std::max(last, epoch);
+        for (const MeanEvaluation& mean : side) {
+            low = std::min(low, mean.quality);
+            high = std::max(high, mean.quality);
+            last = std::max(last, mean.seconds);
         }
     const bool isLoss = isRegression(runs[1].scenario);
     const PlotScale x(niceAxis(0, last, 5), 1), y(niceAxis(isLoss ? 0 : low - 1, high, 4), 1);
@@ -66,20 +54,29 @@ Json priceChartJson(const PricePair<SeededRuns>& runs, std::size_t seeds) {
     Json series;
     for (const std::size_t side : {1U, 0U}) {
         Json points;
-        for (const auto& [epoch, quality] : means[side])
-            points.push_back({x.position(epoch), y.position(quality), true, epoch, quality});
+        for (const MeanEvaluation& mean : means[side])
+            points.push_back({x.position(mean.seconds), y.position(mean.quality), true,
+                mean.seconds, mean.quality});
         series.push_back({{"name", names.names[qsizetype(side)].toStdString()},
             {"hue", playgroundHue(runs[side].scenario.architecture.kind)}, {"dashed", side == 0},
             {"points", points}});
     }
+    Json marks = Json::array(), limit;
+    if (const auto learning = pricedLearning(runs, true); learning && learning->time) {
+        const TimeToQuality& time = *learning->time;
+        limit = {y.position(time.target), qualityText(runs[1].scenario, time.target).toStdString()};
+        for (const double seconds : time.seconds)
+            marks.push_back({x.position(seconds), limit[0], durationText(seconds).toStdString()});
+    }
     const auto number = [](double value) { return QLocale().toString(value, 'g', 4); };
     return {{"title",
-                (isLoss ? PlaygroundText::tr("Test loss by epoch")
-                        : PlaygroundText::tr("Test accuracy (%) by epoch"))
+                (isLoss ? PlaygroundText::tr("Test loss by time (s)")
+                        : PlaygroundText::tr("Test accuracy (%) by time (s)"))
                     .toStdString()},
         {"source", PlaygroundText::tr("mean, %1 of 5 seeds").arg(seeds).toStdString()},
         {"settings", names.caption.join(QStringLiteral(", ")).toStdString()},
-        {"xTicks", x.ticks(number)}, {"yTicks", y.ticks(number)}, {"series", series}};
+        {"xTicks", x.ticks(number)}, {"yTicks", y.ticks(number)}, {"series", series},
+        {"limit", limit}, {"crossings", marks}};
 }
 
 } // namespace
@@ -101,13 +98,14 @@ nlohmann::json priceJson(const nlohmann::json& request) {
         for (SeededRuns& runs : plan.runs)
             for (const Json& values : known.at(seedLink(runs.scenario, seeds))) {
                 EvaluationRow& row = runs.bySeed[runs.scenario.seed + seeds].emplace_back();
-                row.epoch = values.at(0);
+                row.at = Time{values.at(0).get<std::int64_t>() * picosecondsPerMicrosecond};
                 row.testLoss = values.at(1);
                 row.testAccuracy = values.at(2);
             }
     }
-    return {{"text", qualityPriceText(plan.runs, seeds).toStdString()}, {"missing", missing},
-        {"isLong", std::ranges::any_of(plan.runs, isLongTraining)},
+    const PriceLine line = learningPrice(plan.runs, plan.hasTimes, seeds);
+    return {{"text", line.text.toStdString()}, {"explanation", line.explanation.toStdString()},
+        {"missing", missing}, {"isLong", std::ranges::any_of(plan.runs, isLongTraining)},
         {"chart", priceChartJson(plan.runs, seeds)}};
 }
 
@@ -116,7 +114,8 @@ nlohmann::json evaluationsJson(const Scenario& scenario) {
     const auto finite = [](double value) { return std::isfinite(value) ? value : 0; };
     Json rows = Json::array();
     for (const EvaluationRow& row : trainedEvaluations(scenario))
-        rows.push_back({row.epoch, finite(row.testLoss), finite(row.testAccuracy)});
+        rows.push_back({row.at.ps / picosecondsPerMicrosecond, finite(row.testLoss),
+            finite(row.testAccuracy)});
     return rows;
 }
 

@@ -2,9 +2,11 @@
 #include "views/session/measurements.h"
 
 #include "engine/data/dataset.h"
+#include "engine/library/run_series.h"
 #include "engine/prediction/calibration_cache.h"
 #include "engine/prediction/epoch_estimate.h"
 #include "engine/record/measured_scenario.h"
+#include "engine/results/host.h"
 #include "engine/scenario/sample_count.h"
 #include "engine/sweep/deterministic_timing.h"
 #include "views/session/session.h"
@@ -104,6 +106,10 @@ bool Measurements::take(const Measurement& measurement) {
     if (!measurement.startedAt.empty() && !m_known.insert(identityOf(measurement)).second)
         return false;
     m_all.push_back(measurement);
+    if (isModelTestRun(measurement.path)) {
+        std::string& begin = m_modelTests[measurement.setupKey][seriesKey(measurement.path)];
+        begin = begin.empty() ? measurement.startedAt : std::min(begin, measurement.startedAt);
+    }
     std::erase_if(m_phases,
         [&](const Measurement& phase) { return haveSameRunAndSettings(phase, measurement); });
     return true;
@@ -142,6 +148,11 @@ void Measurements::add(const std::vector<LibraryEntry>& runs) {
     }
     if (any)
         tellChange();
+}
+
+void Measurements::beginModelTest(const Scenario& scenario) {
+    m_modelTests[keyOf(scenario)][{}] = utcNow();
+    emit changed();
 }
 
 void Measurements::tellChange() {
@@ -218,9 +229,16 @@ std::vector<const Measurement*> Measurements::runs(const Scenario& scenario, boo
             if (run.epochSeconds > 0 && run.architecture == scenario.architecture.kind
                 && run.workers == scenario.cluster.workers)
                 found.push_back(&run);
-    if (!found.empty())
-        std::erase_if(found,
-            [key = keyOf(scenario)](const Measurement* run) { return run->setupKey != key; });
+    if (found.empty())
+        return found;
+    const std::string key = keyOf(scenario);
+    std::string since;
+    if (const auto tests = m_modelTests.find(key); tests != m_modelTests.end() && !m_isSelection)
+        for (const auto& [series, begin] : tests->second)
+            since = std::max(since, begin);
+    std::erase_if(found, [&](const Measurement* run) {
+        return run->setupKey != key || (run->startedAt < since && !run->machines);
+    });
     return found;
 }
 

@@ -51,6 +51,10 @@ public:
     const std::vector<Measurement>& all() const { return m_all; }
     const std::vector<Measurement>& phases() const { return m_phases; }
 
+    /// A test of the performance model begins. Earlier runs of this setup no longer count in
+    /// runs() and point(), because they had another calibration and may have been disturbed.
+    void beginModelTest(const Scenario&);
+
     /// Marks these runs as chosen by the user, as for an export, rather than taken from the
     /// library.
     void markAsSelection() { m_isSelection = true; }
@@ -116,6 +120,8 @@ private:
     std::vector<Measurement> m_phases;
     std::vector<Measurement> m_phasesInProgress; ///< of the session's run
     std::unordered_set<std::string> m_known; ///< what tells runs apart
+    /// When each test of the model began, by setupKey() and then by its series.
+    std::map<std::string, std::map<std::string, std::string>> m_modelTests;
     bool m_isSelection = false;
     mutable AdaptationScope m_scope = AdaptationScope::Comparison; ///< of m_keyed
     mutable std::size_t m_keyedRuns = 0; ///< the number of runs when m_scope was chosen

@@ -87,7 +87,7 @@ SetupBar::SetupBar(QWidget* parent)
     , m_network(new FixedWidthBox<>(tr("Network"), 17, this))
     , m_stragglers(new FixedWidthBox<>(tr("Stragglers"), 17, this))
     , m_model(new FixedWidthBox<>(tr("Model"), 14, this))
-    , m_training(new FixedWidthBox<>(tr("Training"), 14, this))
+    , m_training(new FixedWidthBox<>(tr("Training"), 21, this))
     , m_summary(new ElidedLabel("secondary", this))
     , m_more(new QPushButton(tr("More…"), this))
     , m_reset(new QPushButton(tr("Reset"), this))
@@ -246,9 +246,8 @@ void SetupBar::connectLists() {
     });
     connect(m_model, &QComboBox::activated, this,
         [this](int index) { emit chosen(ModelList(m_request).choose(index)); });
-    connect(m_training, &QComboBox::activated, this, [this](int index) {
-        submit(withChoice(m_scenario, trainingChoices(m_request.origin()), index));
-    });
+    connect(m_training, &QComboBox::activated, this,
+        [this](int index) { submit(withChoice(m_scenario, trainingChoices(m_request), index)); });
     connect(m_stragglers, &QComboBox::activated, this, [this](int index) {
         submit(withChoice(m_scenario, stragglerChoices(m_request.scenario()), index));
     });
@@ -276,7 +275,7 @@ void SetupBar::setScenario(const Scenario& scenario, const ScenarioRequest& requ
     m_adaptation = request.adapted();
     showArchitectures();
     showWorkers();
-    fillChoices(m_training, trainingChoices(request.origin()), scenario, trainingText(scenario));
+    fillChoices(m_training, trainingChoices(request), scenario, trainingText(scenario));
     const ModelList models(request);
     m_model->clear();
     addChoices(m_model, models.choices());

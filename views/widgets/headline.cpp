@@ -162,6 +162,7 @@ void Headline::setAnswer(const SetupAnswer& answer, bool offersBaselines) {
     m_lead = lead;
     m_below = result.isEmpty() ? QString() : withoutBreaksBeforeUnits(answer.cause);
     m_price->setPrice(price, answer.price.isOffer);
+    m_price->setToolTip(answer.price.explanation);
     placeButtons();
     if (sizeHint().height() != before)
         updateGeometry();

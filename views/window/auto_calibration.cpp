@@ -37,7 +37,7 @@ bool AutoCalibration::ensure() {
     const Scenario& scenario = m_bench.session.scenario();
     if (scenario.cluster.emulate || !m_bench.session.machines().list().empty()
         || m_failed.contains(computeKey(scenario)) || !validate(scenario).empty()
-        || !needsCalibration(scenario))
+        || !(m_isDiscarded || needsCalibration(scenario)))
         return false;
     return start(scenario);
 }
@@ -50,6 +50,7 @@ bool AutoCalibration::start(const Scenario& scenario) {
     if (!written)
         return false;
     m_current = scenario;
+    m_isDiscarded = false;
     m_bench.session.holdStart(true);
     showProgress(0);
     m_call.start(

@@ -19,6 +19,8 @@ public:
 
     /// Starts a calibration if the current scenario needs one. Returns whether one is running.
     bool ensure();
+    /// The next call of ensure() calibrates even if there is a calibration.
+    void discard() { m_isDiscarded = true; }
 
     /// Takes a new calibration into use, and says so if other programs disturbed it.
     void adopt(const Scenario& calibrated);
@@ -39,6 +41,7 @@ private:
     CoordinatorCall m_call;
     std::set<std::string> m_failed; ///< by computeKey(); not tried again
     std::optional<Scenario> m_current;
+    bool m_isDiscarded = false;
 };
 
 } // namespace ringside

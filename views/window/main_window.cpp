@@ -189,6 +189,7 @@ void MainWindow::makeParts() {
     connect(scaling, &ScalingRuns::progressed, controls,
         [controls](const QString& text) { controls->setSeriesRunning(!text.isEmpty()); });
     connect(controls, &RunControls::stopped, scaling, &ScalingRuns::stop);
+    connect(scaling, &ScalingRuns::modelTested, status, &StatusStrip::setModelTest);
     connect(scaling, &ScalingRuns::busy, status, &StatusStrip::setElsewhere);
     connect(calibration, &AutoCalibration::busy, status, &StatusStrip::setElsewhere);
     connect(compare, &CompareTab::busy, status, &StatusStrip::setElsewhere);

@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/window/scaling_runs.h"
 
+#include "engine/base/usable_cores.h"
 #include "engine/library/run_series.h"
+#include "engine/prediction/calibration_cache.h"
 #include "engine/scenario/sample_count.h"
 #include "engine/scenario/schema/scenario_json.h"
 #include "views/advice/remedy_row.h"
@@ -34,6 +36,7 @@ ScalingRuns::ScalingRuns(Workbench& bench, ChartColumn* charts, AutoCalibration*
     : QObject(bench.window)
     , m_bench(bench)
     , m_charts(charts)
+    , m_calibration(calibration)
     , m_action(bench.menus.run->addAction({}, this, &ScalingRuns::toggle))
     , m_range(makeRangeMenu())
     , m_queue(bench.paths.coordinator, bench.paths.runs) {
@@ -63,6 +66,7 @@ ScalingRuns::ScalingRuns(Workbench& bench, ChartColumn* charts, AutoCalibration*
         &bench.session, &Session::stateChanged, &m_queue, &RunQueue::advance, Qt::QueuedConnection);
     connect(&bench.session, &Session::stateChanged, this, &ScalingRuns::stopDisturbedMeasurement);
     connect(&bench.setup, &SetupEdits::changed, this, &ScalingRuns::stopDisturbedMeasurement);
+    connect(&bench.session, &Session::runReplaced, this, [this] { emit modelTested({}); });
     connect(&m_queue, &RunQueue::changed, this, &ScalingRuns::showState);
     connect(&m_queue, &RunQueue::rowEnded, this, &ScalingRuns::onRunEnded);
     connect(&m_queue, &RunQueue::runSaved, this, &ScalingRuns::runKept);
@@ -90,7 +94,7 @@ void ScalingRuns::toggle() {
     if (needsSimulation(m_bench.session.scenario()))
         return m_bench.say({tr("A timing study cannot be trained. What if shows it with "
                                "up to 1,024 workers.")});
-    start(m_charts->choice().requests.curves, m_maxWorkers, scalingEpochs);
+    start(m_charts->choice().requests.curves, m_maxWorkers, scalingEpochs, newSeriesPrefix());
 }
 
 void ScalingRuns::testModel() {
@@ -108,12 +112,18 @@ void ScalingRuns::testModel() {
     for (const ArchitectureKind kind :
         {ArchitectureKind::Ring, ArchitectureKind::Ps, ArchitectureKind::P2p})
         curves.push_back(m_bench.setup.request().under(kind));
-    start(curves, maxWorkers, example.training.epochs);
+    for (const ScenarioRequest& curve : curves)
+        m_bench.measurements.beginModelTest(curve.adapted().scenario);
+    m_calibration->discard(); // the computer's speed drifts
+    start(curves, maxWorkers, example.training.epochs, newModelTestPrefix());
     if (const ChartPanel& chart = m_charts->upToDate(ChartKind::EpochTime); !chart.isEnlarged())
         chart.findChild<EnlargeButton*>()->click();
 }
 
-void ScalingRuns::start(const std::vector<ScenarioRequest>& curves, int maxWorkers, int maxEpochs) {
+void ScalingRuns::start(const std::vector<ScenarioRequest>& curves, int maxWorkers, int maxEpochs,
+    const std::string& filePrefix) {
+    emit modelTested({});
+    m_load = {};
     m_startedFrom = m_bench.setup.scenario();
     m_curves = curvesOfRequests({curves}, m_bench.measurements, maxWorkers);
     std::vector<RunSetRow> rows;
@@ -128,7 +138,7 @@ void ScalingRuns::start(const std::vector<ScenarioRequest>& curves, int maxWorke
     if (rows.empty())
         m_bench.say({tr("The scenario is not valid with any of these worker counts.")});
     m_charts->setOpen(ChartKind::EpochTime, true);
-    m_queue.setFilePrefix(QString::fromStdString(newSeriesPrefix()));
+    m_queue.setFilePrefix(QString::fromStdString(filePrefix));
     m_queue.add(rows);
 }
 
@@ -148,17 +158,35 @@ void ScalingRuns::onRunEnded(const RunSetRow& row) {
 
 /// Another run would share the cores, and other settings would hide the points.
 void ScalingRuns::stopDisturbedMeasurement() {
-    if (m_queue.running() && !m_startedFrom.cluster.emulate
-        && (m_bench.session.state() == SessionState::Starting
-            || m_bench.setup.scenario() != m_startedFrom))
+    if (m_bench.session.state() != SessionState::Starting
+        && m_bench.setup.scenario() == m_startedFrom)
+        return;
+    emit modelTested({});
+    if (m_queue.running() && !m_startedFrom.cluster.emulate)
         m_queue.clear();
 }
 
+QString ScalingRuns::measuringConditions() const {
+    if (!m_bench.session.machines().list().empty())
+        return {};
+    const int cores = usableCores();
+    const bool wasBusy = m_load.wasBusy() || wasCalibratedWhileBusy(m_startedFrom);
+    return (cores < m_curves.maxWorkers
+                   ? tr("The workers share %n core(s) and no network, so more workers than cores "
+                        "gain nothing, and the curves are close.",
+                       nullptr, cores)
+                   : tr("The workers share %n core(s) and no network, so the curves are close.",
+                       nullptr, cores))
+        + u' '
+        + (wasBusy ? tr("The computer was busy: close other programs and measure again.")
+                   : tr("The computer was not busy otherwise."));
+}
+
 void ScalingRuns::announceEnd() {
-    const QString error = modelErrorText(m_curves, m_bench.measurements);
-    m_bench.say({error.isEmpty() ? tr("%n run(s) finished.", nullptr, int(m_queue.rows().size()))
-                                 : error + u'.',
-        false, tr("Save 85 mm PDF …"), [this] { savePdf(); }, tr("Export …"),
+    if (const QString error = modelErrorText(m_curves, m_bench.measurements); !error.isEmpty())
+        emit modelTested({.lead = error, .cause = measuringConditions()});
+    m_bench.say({tr("%n run(s) finished.", nullptr, int(m_queue.rows().size())), false,
+        tr("Save 85 mm PDF …"), [this] { savePdf(); }, tr("Export …"),
         [this] { m_charts->exportCurrent(); }});
 }
 

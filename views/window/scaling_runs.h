@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/base/host_load.h"
 #include "views/charts/epoch_curves.h"
+#include "views/portable/charts/setup_answer.h"
 #include "views/runs/run_queue.h"
 #include "views/window/workbench.h"
 
@@ -27,14 +29,18 @@ signals:
     void busy(const QString& text);
     /// The same in three words.
     void progressed(const QString& text);
+    /// The error of the performance model after measured runs; empty once it no longer applies.
+    void modelTested(const ringside::SetupAnswer& result);
     void runKept();
 
 private:
     QMenu* makeRangeMenu();
-    void start(const std::vector<ScenarioRequest>& curves, int maxWorkers, int maxEpochs);
+    void start(const std::vector<ScenarioRequest>& curves, int maxWorkers, int maxEpochs,
+        const std::string& filePrefix);
     void toggle();
     void testModel();
     void announceEnd();
+    QString measuringConditions() const;
     void stopDisturbedMeasurement();
     void onRunEnded(const RunSetRow& row);
     void showState();
@@ -42,11 +48,13 @@ private:
 
     Workbench& m_bench;
     ChartColumn* m_charts;
+    AutoCalibration* m_calibration;
     QAction* m_action;
     int m_maxWorkers = 8;
     QMenu* m_range;
     RunQueue m_queue;
     Scenario m_startedFrom;
+    HostLoad m_load; ///< since the start
     EpochCurves m_curves; ///< of the runs in the queue
 };
 

@@ -27,6 +27,7 @@
 #include <QPushButton>
 #include <algorithm>
 #include <cmath>
+#include <utility>
 
 namespace ringside {
 
@@ -128,14 +129,16 @@ void StatusStrip::showCalculation(bool isRunShown) {
         ? modelInputOfPhase(store, phase, m_measurements)
         : std::nullopt;
     m_calculation->setVisible(input.has_value());
-    if (!input || input == m_calculated)
+    const QString& price = m_results.answer().price.explanation;
+    if (!input || (std::exchange(m_explainedPrice, price) == price && input == m_calculated))
         return;
     const auto [estimate, pending] = BackgroundEstimates::instance().estimate(*input);
     m_calculated = pending ? std::nullopt : input;
     if (pending)
         return m_calculation->setCalculation({}, tr("Simulating …"));
     const Calculation calculation = calculationOf(*input, estimate, engineLanguage());
-    m_calculation->setCalculation(calculation, calculationRemark(calculation, estimate));
+    m_calculation->setCalculation(
+        calculation, calculationRemark(calculation, estimate) + u' ' + price);
 }
 
 /// What *Why?* would show. Asking starts the estimate, so it is ready soon after the verdict.
@@ -158,6 +161,11 @@ QString StatusStrip::spokenCalculation() const {
 
 void StatusStrip::setElsewhere(const QString& sentence) {
     m_elsewhere = sentence;
+    refresh();
+}
+
+void StatusStrip::setModelTest(const SetupAnswer& result) {
+    m_modelTest = result;
     refresh();
 }
 
@@ -204,7 +212,9 @@ void StatusStrip::refresh() {
     const QString warning = m_session.warning();
     const bool idle = m_session.state() == SessionState::Idle;
     const bool waits = !m_elsewhere.isEmpty() && m_session.state() == SessionState::Starting;
-    const bool shown = !m_session.store().empty() && !waits && (!idle || m_session.showsScenario());
+    const bool isTested = !m_modelTest.lead.isEmpty();
+    const bool shown
+        = !m_session.store().empty() && !waits && !isTested && (!idle || m_session.showsScenario());
     const auto& run = m_session.store().run();
     m_facts->setText(facts(shown).join(QStringLiteral(" · ")));
     m_explain->setVisible(shown && idle && run && run->kind == RunKind::Measured
@@ -214,6 +224,9 @@ void StatusStrip::refresh() {
     m_answer = {};
     if (shown) {
         showRun();
+    } else if (isTested) {
+        m_badge->setText(runKindText(RunKind::Measured));
+        m_answer = m_modelTest;
     } else {
         m_badge->setText(m_elsewhere.isEmpty() ? tr("idle") : tr("busy"));
         m_answer.cause

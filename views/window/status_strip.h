@@ -35,6 +35,8 @@ public:
     void setElsewhere(const QString& sentence);
     /// Of a series of runs, for the lecture view.
     void setProgress(const QString& text);
+    /// The result of *Measure*, which is shown in place of all others. Empty = none.
+    void setModelTest(const SetupAnswer&);
     Headline* headline() const { return m_sentence; }
     /// Returns false if it was not open.
     bool closeCalculation();
@@ -76,6 +78,8 @@ private:
     QGridLayout* m_grid;
     QBoxLayout *m_side, *m_kindRow;
     std::optional<ModelInput> m_calculated; ///< none while its estimate is pending
+    QString m_explainedPrice; ///< what the calculation ends with
+    SetupAnswer m_modelTest;
     SetupAnswer m_answer; ///< whose cause may be another sentence
     QString m_elsewhere, m_progress;
     bool m_warns = false, m_lecture = false;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/scenario/adaptation/model_adaptation.h"
 
+#include "engine/scenario/adaptation/learning_rates.h"
 #include "engine/scenario/architectures.h"
 #include "engine/scenario/cluster/compute_times.h"
 #include "engine/scenario/partition/model_units.h"
@@ -32,9 +33,7 @@ int closestDivisor(int number, int wanted, int limit) {
     return best;
 }
 
-/// Deep sigmoid networks lose their gradient. The limits on the learning rate were found by
-/// training the built-in scenarios; the hyperplane's is lower because its targets are not
-/// normalized.
+/// Deep sigmoid networks lose their gradient.
 void keepTrainable(AdaptationDraft& draft) {
     constexpr auto reason = AdaptationReason::DeepModel;
     Scenario& scenario = draft.scenario();
@@ -43,9 +42,8 @@ void keepTrainable(AdaptationDraft& draft) {
         draft.set("model.activation", model.activation, Activation::Relu, reason);
     if (model.init == Initialisation::Normal)
         draft.set("model.init", model.init, Initialisation::He, reason);
-    const double limit = scenario.data.source == DataSource::Hyperplane ? 0.002 : 0.1;
     double& rate = scenario.training.learningRate;
-    draft.set("training.learning_rate", rate, std::min(rate, limit), reason);
+    draft.set("training.learning_rate", rate, std::min(rate, deepModelRateLimit(scenario)), reason);
 }
 
 /// Lists with one entry per layer describe the previous model.
@@ -235,6 +233,10 @@ std::vector<int> deepLayers(const Scenario& scenario, int layers) {
     widths.front() = inputs;
     widths.back() = scenario.model.layers.back();
     return widths;
+}
+
+bool isDeepModel(const Scenario& scenario) {
+    return depthOf(scenario) >= minDepth;
 }
 
 void adaptModelAndBatch(AdaptationDraft& draft, AdaptationScope scope, bool showsPurpose) {

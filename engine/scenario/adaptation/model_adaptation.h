@@ -7,6 +7,8 @@ namespace ringside {
 
 /// Layer widths between the scenario's inputs and outputs, such that no layer dominates.
 std::vector<int> deepLayers(const Scenario& scenario, int layers = 8);
+/// Whether the MLP has enough layers to be split.
+bool isDeepModel(const Scenario&);
 
 /// The rules of adapt() for the layers, their split among the workers, and the batch.
 void adaptModelAndBatch(AdaptationDraft& draft, AdaptationScope scope, bool showsPurpose);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/scenario/adaptation/scenario_request.h"
 
+#include "engine/scenario/adaptation/learning_rates.h"
 #include "engine/scenario/adaptation/racks.h"
 #include "engine/scenario/architectures.h"
 #include "engine/scenario/cluster/compute_times.h"
@@ -151,6 +152,21 @@ Scenario ScenarioRequest::interactive() const {
     return validate(continuing).empty() ? continuing : plain;
 }
 
+double ScenarioRequest::learningRateFor(const TrainingSettings& optimizer) const {
+    const std::string key = optimizerKey(optimizer);
+    if (key == optimizerKey(m_scenario.training))
+        return m_scenario.training.learningRate;
+    Scenario changed = m_scenario;
+    changed.training = optimizer;
+    return m_rates.contains(key) ? m_rates.at(key) : usualLearningRate(changed, m_origin);
+}
+
+void ScenarioRequest::rememberRate(const Scenario& replaced) {
+    if (replaced.training.learningRate != usualLearningRate(replaced, m_origin))
+        m_rates[optimizerKey(replaced.training)] = replaced.training.learningRate;
+    m_rates.erase(optimizerKey(m_scenario.training));
+}
+
 bool ScenarioRequest::isChanged() const {
     return interactive() != reset().interactive();
 }
@@ -280,6 +296,7 @@ ScenarioRequest ScenarioRequest::withEdit(const Scenario& shown, const Scenario&
     if (paths.contains(scalingPath))
         request.m_scenario.training.learningRateScaling
             = scalingUnder(edited, m_scenario.architecture.kind);
+    request.rememberRate(m_scenario);
     paths.erase("python");
     request.markEdited(paths);
     request.m_latest = std::move(paths);
@@ -313,7 +330,7 @@ std::string ScenarioRequest::toText() const {
     return jsonText(nlohmann::ordered_json{{"origin", scenarioToJson(m_origin)},
         {"scenario", scenarioToJson(m_scenario)}, {"architecture", textOf(m_architecture)},
         {"kept", m_kept}, {"edited", m_edited}, {"latest", m_latest},
-        {"workers_per_batch", m_workersPerBatch}, {"last_mlp", m_lastMlp}});
+        {"workers_per_batch", m_workersPerBatch}, {"last_mlp", m_lastMlp}, {"rates", m_rates}});
 }
 
 /// A text without "workers_per_batch" leaves the model, the racks and the batch to adapt().
@@ -342,6 +359,8 @@ ScenarioRequest ScenarioRequest::fromText(std::string_view text) {
         if (!saved.contains("workers_per_batch"))
             return request.migrated();
         request.m_workersPerBatch = std::max(1, saved.at("workers_per_batch").get<int>());
+        if (saved.contains("rates"))
+            saved.at("rates").get_to(request.m_rates);
         if (const std::string mlp = saved.at("last_mlp"); !mlp.empty())
             request.m_lastMlp = fromText(mlp).toText();
         return request;

@@ -4,6 +4,8 @@
 #include "engine/scenario/adaptation/adaptation.h"
 #include "engine/scenario/equivalence.h"
 
+#include <map>
+
 namespace ringside {
 
 /// The settings in which two scenarios differ. All of cluster.compute counts as one.
@@ -40,6 +42,8 @@ public:
     /// The same for a run in which the user can kill workers. If it is emulated and can continue
     /// without one, it does, unless the user or a file has chosen otherwise.
     Scenario interactive() const;
+    /// The rate that `optimizer` had when it was last in use, or else its usual one.
+    double learningRateFor(const TrainingSettings& optimizer) const;
     /// Whether the result differs from that of reset().
     bool isChanged() const;
 
@@ -73,6 +77,7 @@ public:
 private:
     void forgetRedundantEdits();
     void markEdited(const PathSet& paths);
+    void rememberRate(const Scenario& replaced);
     void takeBatch(const Scenario& edited);
     void takeRacks(const ClusterSettings& shown);
     ScenarioRequest migrated() const;
@@ -84,6 +89,7 @@ private:
     PathSet m_latest; ///< of the last edit under this architecture
     int m_workersPerBatch;
     std::string m_lastMlp; ///< as text
+    std::map<std::string, double> m_rates; ///< unusual ones of other optimizers, by optimizerKey()
 };
 
 } // namespace ringside

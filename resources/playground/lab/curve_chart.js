@@ -33,10 +33,11 @@ function paintCurveAxes(pen, curve, area, place) {
   const pitch = (area.right - area.left) / Math.max(1, curve.xTicks.length - 1);
   const every = Math.ceil((8 + Math.max(...curve.xTicks.map(([, text]) => widthOf(text, 12, false)))) / pitch);
   curve.xTicks.forEach(([x, text], i) => { if (i % every === 0) pen.text(text, place(x, 0)[0], area.bottom + 11, 12, colour.secondary, false, 'center'); });
-  if (!curve.cursor) return;
-  const [x, text] = curve.cursor, [left] = place(x, 0), label = `${curve.axis}: ${text}`, half = widthOf(label, 12, true) / 2;
-  pen.stroke(line(left, area.top - 2, left, area.bottom), colour.text, 1, '3 3');
-  pen.text(label, Math.max(half, left), area.top - 10, 12, colour.text, true, 'center');
+  if (curve.cursor) {
+    const [x, text] = curve.cursor, [left] = place(x, 0), label = `${curve.axis}: ${text}`, half = widthOf(label, 12, true) / 2;
+    pen.stroke(line(left, area.top - 2, left, area.bottom), colour.text, 1, '3 3');
+    pen.text(label, Math.max(half, left), area.top - 10, 12, colour.text, true, 'center');
+  }
   if (!curve.limit) return;
   const [, height] = place(0, curve.limit[0]);
   pen.stroke(line(area.left, height, area.right, height), colour.text, 1.2, '6 4');
@@ -76,6 +77,11 @@ const curveChart = curve => (width, height) => {
     pen.stroke(disc(left, top, 5), colour.text, 1.5);
     if (curve.marks.length <= 2) pen.text(text, left, top + (top < area.top + 20 ? 14 : -14), 12, colour.text, true, 'center');
   }
+  [...curve.crossings ?? []].sort(([a], [b]) => a - b).forEach(([x, y, text], i) => {
+    const [left, top] = place(x, y);
+    pen.stroke(disc(left, top, 5), colour.text, 1.5);
+    pen.text(text, left, top + (i ? 16 : -16), 12, colour.text, true, 'center');
+  });
   pen.result = [curve.cursor && `${curve.axis}: ${curve.cursor[1]}.`, curve.conclusion, curve.details, curve.note].filter(Boolean).join(' ');
   return pen;
 };

@@ -79,7 +79,7 @@ function showRuns(keepsPlace) {
   const paragraphs = textOf => slots.map(({ run }, i) => layoutElement('p', (several && textOf(run) ? `${'AB'[i]}: ` : '') + textOf(run)));
   $('summary').replaceChildren(...paragraphs(run => run.summary));
   $('summary').classList.toggle('provisional', slots.some(slot => slot.effort === 'quick'));
-  $('calculation').replaceChildren(...paragraphs(run => run.calculation), ...paragraphs(run => run.extent).map(one => Object.assign(one, { className: 'small' })));
+  $('calculation').replaceChildren(...paragraphs(run => run.calculation), ...paragraphs(run => run.extent).map(one => Object.assign(one, { className: 'small' })), $('price-method'));
   if (!keepsPlace || lead.place !== before.place || lead.rounds[index]?.number !== before.rounds[index].number) {
     index = 0;
     moment = openingMoment();

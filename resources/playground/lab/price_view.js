@@ -34,6 +34,7 @@ class PriceView {
     this.#trainer.cancel();
     this.#pair = this.#answer = undefined;
     Object.assign($('price'), { hidden: true, textContent: '' });
+    setText($('price-method'), '');
   }
 
   /**
@@ -69,6 +70,7 @@ class PriceView {
   #draw() {
     const { text = '', chart, missing = [] } = this.#answer ?? {}, line = $('price');
     setText(line, text);
+    setText($('price-method'), this.#answer?.explanation ?? '');
     line.hidden = !text;
     line.toggleAttribute('disabled', !chart && !missing.length);
     line.setAttribute('aria-expanded', String(Boolean(this.chart)));

@@ -84,7 +84,7 @@ Choices setupBarChoices(const ScenarioRequest& request, bool withRealModels) {
         all.emplace_back(workersText(workers), request.withWorkers(workers));
     addList(all, request, networkChoices(shown));
     addList(all, request, stragglerChoices(request.scenario()));
-    addList(all, request, trainingChoices(request.origin()));
+    addList(all, request, trainingChoices(request));
     const ModelList models(request);
     for (int index = 0; const Choice& model : models.choices())
         if (const ScenarioRequest chosen = models.choose(index++);
@@ -119,8 +119,8 @@ public:
                 addChoices(architectureName(row.kind), other, optionChoices(other.request));
         }
         for (int step = 0; const char* text : {"Parameter server", "8 workers", "Ring allreduce",
-                               "one straggler × 4", "Eager, solo", "Ring allreduce", "momentum 0.9",
-                               "delay grows with rank", "Eager, solo", "Eager, majority"}) {
+                               "one straggler × 4", "Eager, solo", "video-like compute times",
+                               "momentum 0.9, rate 0.03", "Ring allreduce", "Eager, majority"}) {
             const Choices choices = setupBarChoices(setup.request, false);
             setup = afterChoice(
                 setup, std::ranges::find(choices, text, &Choices::value_type::first)->second);

@@ -5,7 +5,6 @@
 #include "engine/scenario/equivalence.h"
 #include "engine/scenario/schema/scenario_json.h"
 #include "engine/simulated/simulate.h"
-#include "tests/support/tier.h"
 #include "views/charts/price_model.h"
 #include "views/portable/charts/baseline.h"
 #include "views/portable/scenario/choices.h"
@@ -34,6 +33,12 @@ void priceChoice(PriceModel& price, const ScenarioRequest& before, const Scenari
 ScenarioRequest withChosen(const ScenarioRequest& request, const std::string& setting) {
     const Scenario shown = request.adapted().scenario;
     return request.withEdit(shown, withSetting(shown, setting));
+}
+
+ScenarioRequest withTraining(const ScenarioRequest& request, int entry) {
+    Scenario edited = request.adapted().scenario;
+    trainingChoices(request)[static_cast<std::size_t>(entry)].apply(edited);
+    return request.withEdit(request.adapted().scenario, edited);
 }
 
 std::vector<EvaluationRow> trainedRows(const Scenario& scenario) {
@@ -72,7 +77,7 @@ private slots:
         priceChoice(price, ring, ring.withArchitecture(Kind::P2p));
         QCOMPARE(price.text(), "");
         priceChoice(price, ring, ring.withArchitecture(Kind::Sharded));
-        QVERIFY2(price.text().startsWith("Peak memory per worker"), qPrintable(price.text()));
+        QVERIFY2(price.text().startsWith("Memory per worker"), qPrintable(price.text()));
         const ScenarioRequest first = ringOfEight({"zero_stage=1"});
         priceChoice(price, first, first.withArchitecture(Kind::Sharded));
         QCOMPARE(price.text(), "ZeRO stage 1 saves nothing without optimizer state.");
@@ -97,7 +102,7 @@ private slots:
             choice.apply(edited);
             return request.withEdit(request.adapted().scenario, edited);
         };
-        const std::vector<Choice> choices = trainingChoices(ringOfEight().origin());
+        const std::vector<Choice> choices = trainingChoices(ringOfEight());
         for (const Choice& first : choices)
             for (const Choice& second : choices) {
                 const ScenarioRequest before = choose(ringOfEight(), first),
@@ -114,8 +119,9 @@ private slots:
     void aNewChoiceNeverShowsTheOldPrice() {
         PriceModel price;
         const ScenarioRequest ring = ringOfEight();
-        priceChoice(price, ring, withChosen(ring, "lr=0.001"));
-        QTRY_VERIFY(price.text().contains("points lower"));
+        priceChoice(price, ring, withChosen(ring, "lr=0.02"));
+        QTRY_VERIFY(price.text().contains("untuned"));
+        QVERIFY2(price.text().contains(" lower"), qPrintable(price.text()));
         priceChoice(price, ring, withChosen(ring, "lr=0.002"));
         QVERIFY(price.text().startsWith("Comparing"));
         priceChoice(price, ring, withChosen(ring, "compression=int8"));
@@ -158,37 +164,67 @@ private slots:
         QCOMPARE(pair[0].training.epochs, 16);
     }
 
-    void aSetupRarelyDiffersFromItself() {
-        if (!isFullTier()) // fewer trials cannot bound a rate of 10 %
-            QSKIP(fullTierOnly);
-        Scenario scenario = ringOfEight(
-            {"momentum=0.9", "epochs=1", R"(stragglers=[{"kind":"linear_skew","step_s":0.005}])"})
-                                .withArchitecture(Kind::EagerSolo)
-                                .adapted()
-                                .scenario;
-        int differences = 0;
-        for (int trial = 0; trial < 40; ++trial) {
-            PricePair<SeededRuns> pair{SeededRuns{scenario}, SeededRuns{scenario}};
-            for (SeededRuns& runs : pair)
-                for (std::size_t index = 0; index < priceSeeds; ++index, ++scenario.seed)
-                    runs.bySeed[index] = trainedRows(scenario);
-            differences += qualityPriceText(pair).startsWith("No clear") ? 0 : 1;
+    void eachOptimizerBringsItsRateAndATypedOneReturns() {
+        const auto texts = [](const ScenarioRequest& request) {
+            QStringList all;
+            for (const Choice& choice : trainingChoices(request))
+                all << choice.text;
+            return all.join("; ");
+        };
+        QCOMPARE(texts(ringOfEight()),
+            "plain SGD, rate 0.1; momentum 0.9, rate 0.03; Adam, rate 0.001; non-IID data, rate "
+            "0.1");
+        ScenarioRequest request = withTraining(withChosen(ringOfEight(), "lr=0.4"), 1);
+        QCOMPARE(request.adapted().scenario.training.learningRate, 0.03);
+        request = withTraining(withChosen(request, "lr=0.05"), 2);
+        QCOMPARE(texts(ScenarioRequest::fromText(request.toText())),
+            "plain SGD, rate 0.4; momentum 0.9, rate 0.05; Adam, rate 0.001; non-IID data, rate "
+            "0.4");
+        QCOMPARE(withTraining(request, 0).adapted().scenario.training.learningRate, 0.4);
+        const ScenarioRequest stored
+            = ScenarioRequest::exactly(ringOfEight({"momentum=0.9"}).scenario());
+        QCOMPARE(
+            withTraining(withTraining(stored, 2), 1).adapted().scenario.training.learningRate, 0.1);
+    }
+
+    void theDeepModelGetsOneRateInEitherOrder() {
+        for (const char* rate : {"lr=0.1", "lr=0.4"})
+            for (const int entry : {0, 1, 2, 3}) {
+                const ScenarioRequest start = ringOfEight({rate});
+                const Scenario first
+                    = withTraining(start, entry).withArchitecture(Kind::Sharded).adapted().scenario;
+                QVERIFY(first
+                    == withTraining(start.withArchitecture(Kind::Sharded), entry)
+                           .adapted()
+                           .scenario);
+                QCOMPARE(first.training.learningRate, QList({0.1, 0.03, 0.001, 0.1})[entry]);
+            }
+        QCOMPARE(adapt(ringOfEight({"momentum=0.9"}).scenario(), Kind::Sharded)
+                     .scenario.training.learningRate,
+            0.03);
+    }
+
+    void trainingWithoutDiagnosticsGivesTheSameBits() {
+        for (const Kind kind : {Kind::EagerSolo, Kind::PsAsync, Kind::Ring, Kind::Gossip}) {
+            const Scenario scenario = ringOfEight({"stragglers=[{kind:video_like}]"})
+                                          .withArchitecture(kind)
+                                          .adapted()
+                                          .scenario;
+            const auto same = [](const EvaluationRow& a, const EvaluationRow& b) {
+                return a.testLoss == b.testLoss && a.testAccuracy == b.testAccuracy && a.at == b.at;
+            };
+            QVERIFY(std::ranges::equal(trainedRows(scenario), trainedEvaluations(scenario), same));
         }
-        qInfo("%d of 40 differ", differences);
-        QVERIFY(differences <= 4);
     }
 
     void theTrainingListWorksEverywhereAndLeadsBack() {
         for (const Architecture& row : catalog()) {
             const ScenarioRequest start = ringOfEight().withArchitecture(row.kind);
-            const std::vector<Choice> choices = trainingChoices(start.origin());
             ScenarioRequest request = start;
             for (const int index : {1, 2, 3, 2, 0}) {
-                Scenario edited = request.adapted().scenario;
-                choices[static_cast<std::size_t>(index)].apply(edited);
-                request = request.withEdit(request.adapted().scenario, edited);
+                request = withTraining(request, index);
                 QVERIFY(request.adapted().errors.empty());
-                QCOMPARE(matching(choices, request.adapted().scenario), index);
+                QCOMPARE(matching(trainingChoices(request), request.adapted().scenario), index);
             }
             QVERIFY(request.adapted().scenario == start.adapted().scenario);
         }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/portable/charts/price.h"
 
+#include "engine/scenario/adaptation/adaptation.h"
 #include "engine/scenario/adaptation/equal_work.h"
 #include "engine/scenario/architectures.h"
 #include "engine/scenario/equivalence.h"
@@ -43,20 +44,6 @@ void trainSamples(Scenario& scenario, std::int64_t samples) {
         scenario.training.steps = std::max<Step>(1, samples / globalBatch(scenario));
 }
 
-BySeed finalQualities(const SeededRuns& runs) {
-    BySeed qualities;
-    for (const auto& [seed, rows] : runs.bySeed)
-        qualities[seed] = runs.qualityOf(rows.back());
-    return qualities;
-}
-
-double meanFinalQuality(const SeededRuns& runs) {
-    double mean = 0;
-    for (const auto& [seed, quality] : finalQualities(runs))
-        mean += quality / static_cast<double>(runs.bySeed.size());
-    return mean;
-}
-
 QString trainingLengthText(const Scenario& baseline, const Scenario& current) {
     const TrainingSettings &own = current.training, &other = baseline.training;
     if (own.steps || other.steps || own.epochs != other.epochs)
@@ -64,11 +51,98 @@ QString trainingLengthText(const Scenario& baseline, const Scenario& current) {
     return QCoreApplication::translate("SettingText", "%n epoch(s)", nullptr, own.epochs);
 }
 
-} // namespace
-
-double SeededRuns::qualityOf(const EvaluationRow& row) const {
-    return isRegression(scenario) ? row.testLoss : 100 * row.testAccuracy;
+/// The factor moves by up to 30 % between sets of seeds, so it is given only roughly.
+QString roughFactorText(double speedup) {
+    const double factor = std::max(speedup, 1 / speedup), steps = factor < 2 ? 10 : 2;
+    return QLocale().toString(std::round(factor * steps) / steps, 'g', 6);
 }
+
+QString learningRatesText(const PricePair<SeededRuns>& runs) {
+    const auto rate = [](const Scenario& one) {
+        const bool isScaled
+            = scalingUnder(one, ArchitectureKind::Ring) == LearningRateScaling::Linear;
+        return QLocale().toString(
+            one.training.learningRate * (isScaled ? replicaCount(one) : 1), 'g', 3);
+    };
+    const QString own = rate(runs[1].scenario), other = rate(runs[0].scenario);
+    return own == other ? PriceText::tr("rate %1, untuned").arg(own)
+                        : PriceText::tr("rate %1 against %2, untuned").arg(own, other);
+}
+
+/// Of a clear difference.
+QString finalDifferenceText(const LearningComparison& learning, const Scenario& scenario) {
+    const auto [other, own] = learning.finalQuality;
+    const bool isBetter = learning.atEnd == PriceVerdict::Better;
+    if (isRegression(scenario))
+        return (isBetter ? PriceText::tr("Ends with a %1 % lower loss")
+                         : PriceText::tr("Ends with a %1 % higher loss"))
+            .arg(countText(std::llround(100 * std::min(std::abs(own / other - 1), 1e12))));
+    const int points = static_cast<int>(std::lround(std::abs(own - other)));
+    return isBetter ? PriceText::tr("Ends %n point(s) higher", nullptr, points)
+                    : PriceText::tr("Ends %n point(s) lower", nullptr, points);
+}
+
+QString targetText(const Scenario& scenario, double quality) {
+    return (isRegression(scenario) ? PriceText::tr("a loss of %1") : PriceText::tr("%1 accuracy"))
+        .arg(qualityText(scenario, quality));
+}
+
+/// The target is what the worse side reaches, which flatters that side. So a clear difference at
+/// the end comes first, and a tie in time does not soften it.
+QString learningFinding(const LearningComparison& learning, const Scenario& scenario) {
+    const QString values = PriceText::tr("%1 against %2")
+                               .arg(qualityText(scenario, learning.finalQuality[1]),
+                                   qualityText(scenario, learning.finalQuality[0]));
+    if (const auto [other, own] = learning.learnsNothing; own || other)
+        return (!other ? PriceText::tr("Learns nothing: accuracy is %1")
+                : !own ? PriceText::tr("The baseline learns nothing: accuracy is %1")
+                       : PriceText::tr("Neither learns anything: accuracy is %1"))
+            .arg(values);
+    const TimeToQuality time = learning.time.value_or(TimeToQuality());
+    const QString target = targetText(scenario, time.target);
+    const bool isSooner = time.verdict == PriceVerdict::Better;
+    if (learning.atEnd != PriceVerdict::Unclear) {
+        const QString end = finalDifferenceText(learning, scenario);
+        if (time.verdict == PriceVerdict::Unclear)
+            return PriceText::tr("%1, at %2")
+                .arg(end, targetText(scenario, learning.finalQuality[1]));
+        const bool agree = time.verdict == learning.atEnd;
+        return (isSooner ? (agree ? PriceText::tr("%1, and reaches %3 about %2× as fast")
+                                  : PriceText::tr("%1, but reaches %3 about %2× as fast"))
+                : agree  ? PriceText::tr("%1, and takes about %2× as long to reach %3")
+                         : PriceText::tr("%1, but takes about %2× as long to reach %3"))
+            .arg(end, roughFactorText(time.speedup()), target);
+    }
+    if (!learning.time)
+        return PriceText::tr("No clear difference at the end: %1").arg(values);
+    if (time.verdict == PriceVerdict::Unclear)
+        return PriceText::tr("No clear difference at the end, or in the time to reach %1")
+            .arg(target);
+    return (isSooner
+            ? PriceText::tr("Reaches %2 about %1× as fast, with no clear difference at the end")
+            : PriceText::tr(
+                "Takes about %1× as long to reach %2, with no clear difference at the end"))
+        .arg(roughFactorText(time.speedup()), target);
+}
+
+QString learningMethodText(const PricePair<SeededRuns>& runs, const LearningComparison& learning) {
+    const Scenario& own = runs[1].scenario;
+    QStringList sentences{
+        PriceText::tr("Both setups were trained for %1 with five seeds. Over the last quarter, "
+                      "yours averages %2 and the baseline %3.")
+            .arg(trainingLengthText(runs[0].scenario, own),
+                qualityText(own, learning.finalQuality[1]),
+                qualityText(own, learning.finalQuality[0]))};
+    if (const std::optional<TimeToQuality>& time = learning.time)
+        sentences << PriceText::tr("They reach %1, just short of the worse of these, after %2 and "
+                                   "%3.")
+                         .arg(targetText(own, time->target), durationText(time->seconds[1]),
+                             durationText(time->seconds[0]));
+    sentences << PriceText::tr("Tuning the learning rates can change the winner.");
+    return sentences.join(u' ');
+}
+
+} // namespace
 
 PricePair<Scenario> withEqualTraining(Scenario baseline, Scenario current) {
     baseline.seed = current.seed;
@@ -110,54 +184,47 @@ PricePlan planPrice(const Scenario& baseline, const Scenario& current) {
 
 std::vector<EvaluationRow> trainedEvaluations(
     const Scenario& scenario, const std::function<bool()>& keepGoing) {
-    RunResult result = simulate(scenario, {.train = true, .causes = false, .keepGoing = keepGoing});
+    RunResult result = simulate(
+        scenario, {.train = true, .causes = false, .diagnostics = false, .keepGoing = keepGoing});
     if (result.end.outcome != Outcome::Finished || result.evaluations.empty()
         || !std::isfinite(SeededRuns{scenario}.qualityOf(result.evaluations.back())))
         return {};
     return std::move(result.evaluations);
 }
 
-Difference qualityDifference(const PricePair<SeededRuns>& runs) {
-    return differenceOf(finalQualities(runs[0]), finalQualities(runs[1]), confidenceAfter(1));
+QString qualityText(const Scenario& scenario, double quality) {
+    return isRegression(scenario) ? QLocale().toString(quality, 'g', 3)
+                                  : QLocale().toString(quality, 'f', 0) + QStringLiteral(" %");
 }
 
-QString qualityPriceText(const PricePair<SeededRuns>& runs, std::size_t seeds) {
+std::optional<LearningComparison> pricedLearning(const PricePair<SeededRuns>& runs, bool hasTimes) {
+    if (runs[0].bySeed.size() != priceSeeds || runs[1].bySeed.size() != priceSeeds)
+        return std::nullopt;
+    return compareLearning(runs, hasTimes);
+}
+
+PriceLine learningPrice(const PricePair<SeededRuns>& runs, bool hasTimes, std::size_t seeds) {
     const auto& [baseline, current] = runs;
     const bool hasDiverged = baseline.bySeed.size() < seeds || current.bySeed.size() < seeds;
     if (seeds == 0 || (hasDiverged && seeds < priceSeeds))
-        return PriceText::tr("Comparing what they learn, with five seeds …");
+        return {PriceText::tr("Comparing what they learn, with five seeds …")};
     if (hasDiverged)
-        return PriceText::tr("Training diverges with %1 of five seeds, and the baseline with %2.")
-            .arg(priceSeeds - current.bySeed.size())
-            .arg(priceSeeds - baseline.bySeed.size());
-    const double own = meanFinalQuality(current), other = meanFinalQuality(baseline);
-    const bool isLoss = isRegression(current.scenario);
-    const int decimals = std::abs(own - other) < 10 ? 1 : 0;
-    const double scale = decimals > 0 ? 10 : 1;
-    const auto rounded = [scale](double percent) { return std::round(percent * scale) / scale; };
-    const auto text = [&](double value) {
-        return isLoss ? QLocale().toString(value, 'g', 3)
-                      : QLocale().toString(rounded(value), 'f', decimals) + QStringLiteral(" %");
-    };
+        return {PriceText::tr("Training diverges with %1 of five seeds, and the baseline with %2 "
+                              "(%3).")
+                    .arg(priceSeeds - current.bySeed.size())
+                    .arg(priceSeeds - baseline.bySeed.size())
+                    .arg(learningRatesText(runs))};
+    const Scenario& own = current.scenario;
+    const LearningComparison learning = compareLearning(runs, hasTimes);
     if (seeds < priceSeeds)
-        return (isLoss ? PriceText::tr("Provisional, with %1 of 5 seeds: loss %2 against %3 …")
-                       : PriceText::tr("Provisional, with %1 of 5 seeds: accuracy %2 against %3 …"))
-            .arg(QString::number(seeds), text(own), text(other));
-    QString finding;
-    if (moreThanChance(qualityDifference(runs), 0) != MoreThanChance::Yes
-        || text(own) == text(other))
-        finding = isLoss ? PriceText::tr("No clear difference in loss")
-                         : PriceText::tr("No clear difference in accuracy");
-    else if (isLoss)
-        finding = own < other ? PriceText::tr("Loss is lower") : PriceText::tr("Loss is higher");
-    else
-        finding
-            = (own < other ? PriceText::tr("Accuracy is %1 points lower")
-                           : PriceText::tr("Accuracy is %1 points higher"))
-                  .arg(QLocale().toString(std::abs(rounded(own) - rounded(other)), 'f', decimals));
-    return PriceText::tr("%1 after %2: %3 against %4 (five seeds).")
-        .arg(finding, trainingLengthText(baseline.scenario, current.scenario), text(own),
-            text(other));
+        return {(isRegression(own)
+                ? PriceText::tr("Provisional, with %1 of 5 seeds: loss %2 against %3 …")
+                : PriceText::tr("Provisional, with %1 of 5 seeds: accuracy %2 against %3 …"))
+                    .arg(QString::number(seeds), qualityText(own, learning.finalQuality[1]),
+                        qualityText(own, learning.finalQuality[0]))};
+    return {.text
+        = QStringLiteral("%1 (%2).").arg(learningFinding(learning, own), learningRatesText(runs)),
+        .explanation = learningMethodText(runs, learning)};
 }
 
 QString memoryPriceText(const Scenario& baseline, const Scenario& current) {
@@ -173,8 +240,7 @@ QString memoryPriceText(const Scenario& baseline, const Scenario& current) {
                 ? PriceText::tr("Peak memory per GPU: %1 against %2, with fused kernels.")
                 : current.cluster.gradientBytes
                 ? PriceText::tr("Model state per worker: %1 against %2.")
-                : PriceText::tr(
-                    "Peak memory per worker: %1 against %2, without temporary buffers."))
+                : PriceText::tr("Memory per worker: %1 against %2, without temporary buffers."))
                          .arg(memoryAmountText(current, own), memoryAmountText(baseline, other));
     if (shardsState(current.architecture.kind) && current.architecture.zeroStage == 1
         && optimizerSlots(current.training) == 0 && baseline.architecture != current.architecture)

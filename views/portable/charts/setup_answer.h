@@ -44,6 +44,7 @@ struct AnswerSide {
 struct PriceLine {
     QString text; ///< empty if there is no price
     bool isOffer = false; ///< a click starts its training
+    QString explanation = {}; ///< for *Why?*
 };
 
 /// The answer for a setup and its baseline. Run, What if, Compare and the playground display it.

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/portable/scenario/choices.h"
 
+#include "engine/scenario/adaptation/learning_rates.h"
 #include "engine/scenario/adaptation/racks.h"
 #include "engine/scenario/adaptation/scenario_request.h"
 #include "engine/scenario/architectures.h"
@@ -201,6 +202,10 @@ std::vector<Choice> stragglerChoices(const Scenario& scenario) {
                 straggler.factor = 3;
                 changed.cluster.stragglers = {straggler};
             }},
+        {QCoreApplication::translate("Choices", "video-like compute times"),
+            [](Scenario& changed) {
+                changed.cluster.stragglers = {{.kind = StragglerKind::VideoLike}};
+            }},
     };
 }
 
@@ -221,37 +226,41 @@ QString dataSplitText(const Scenario& scenario) {
 }
 
 QString trainingText(const Scenario& scenario) {
-    if (scenario.data.deal == Deal::Shuffled)
-        return optimizerText(scenario);
-    return optimizerSlots(scenario.training) == 0
-        ? dataSplitText(scenario)
-        : QStringLiteral("%1, %2").arg(optimizerText(scenario), dataSplitText(scenario));
+    QStringList parts;
+    if (scenario.data.deal == Deal::Shuffled || optimizerSlots(scenario.training) > 0)
+        parts << optimizerText(scenario);
+    if (scenario.data.deal != Deal::Shuffled)
+        parts << dataSplitText(scenario);
+    if (supports(scenario, Capability::Training))
+        parts << QCoreApplication::translate("Choices", "rate %1")
+                     .arg(QLocale().toString(scenario.training.learningRate, 'g', 3));
+    return parts.join(QStringLiteral(", "));
 }
 
-std::vector<Choice> trainingChoices(const Scenario& origin) {
+std::vector<Choice> trainingChoices(const ScenarioRequest& request) {
+    const Scenario& own = request.scenario();
     std::vector<Choice> choices;
     const auto add = [&](Optimizer optimizer, double momentum, Deal deal) {
-        const bool isSgd = optimizer == Optimizer::Sgd;
-        const double rate = isSgd == (origin.training.optimizer == Optimizer::Sgd)
-            ? origin.training.learningRate
-            : isSgd ? 0.1
-                    : 0.001;
-        const auto apply = [=](Scenario& scenario) {
-            if (isSgd != (scenario.training.optimizer == Optimizer::Sgd)
+        TrainingSettings wanted;
+        wanted.optimizer = optimizer;
+        wanted.momentum = momentum;
+        wanted.learningRate = request.learningRateFor(wanted);
+        const auto apply = [wanted, deal](Scenario& scenario) {
+            if (optimizerKey(wanted) != optimizerKey(scenario.training)
                 && supports(scenario, Capability::Training))
-                scenario.training.learningRate = rate;
-            scenario.training.optimizer = optimizer;
-            scenario.training.momentum = momentum;
+                scenario.training.learningRate = wanted.learningRate;
+            scenario.training.optimizer = wanted.optimizer;
+            scenario.training.momentum = wanted.momentum;
             scenario.data.deal = deal;
         };
-        Scenario example;
+        Scenario example = own;
         apply(example);
         choices.push_back({trainingText(example), apply});
     };
     add(Optimizer::Sgd, 0, Deal::Shuffled);
     add(Optimizer::Sgd, 0.9, Deal::Shuffled);
     add(Optimizer::Adam, 0, Deal::Shuffled);
-    if (supports(origin, Capability::Training) && !isRegression(origin))
+    if (supports(own, Capability::Training) && !isRegression(own))
         add(Optimizer::Sgd, 0, Deal::ByClass);
     return choices;
 }
@@ -374,7 +383,7 @@ QString stragglerText(const Scenario& given) {
         return severalStragglersText(stragglers);
     const Straggler& straggler = stragglers.front();
     if (straggler.kind == StragglerKind::VideoLike)
-        return QCoreApplication::translate("Choices", "compute times that vary like video lengths");
+        return QCoreApplication::translate("Choices", "video-like compute times");
     if (straggler.kind == StragglerKind::Bursty)
         return QCoreApplication::translate("Choices", "random slowdowns by a factor of %L1")
             .arg(straggler.factor);

@@ -10,6 +10,8 @@
 
 namespace ringside {
 
+class ScenarioRequest;
+
 /// A named setting of a few fields of the scenario, as a list offers it.
 struct Choice {
     QString text;
@@ -28,13 +30,12 @@ QString unlistedNetworkName(const Scenario& scenario);
 std::vector<Choice> clusterNetworkChoices();
 std::vector<Choice> interconnectChoices();
 std::vector<Choice> gpuChoices();
-/// Plain SGD, momentum, Adam and non-IID data. SGD and Adam need different learning rates; that of
-/// `origin` returns with its optimizer.
-std::vector<Choice> trainingChoices(const Scenario& origin);
+/// Plain SGD, momentum, Adam and non-IID data, each with its learning rate.
+std::vector<Choice> trainingChoices(const ScenarioRequest&);
 /// "plain SGD", "momentum 0.9" or "Adam".
 QString optimizerText(const Scenario&);
 QString dataSplitText(const Scenario&);
-/// Both, as that list has them.
+/// Both and the learning rate, as that list has them.
 QString trainingText(const Scenario&);
 /// Who is late.
 std::vector<Choice> stragglerChoices(const Scenario& scenario);

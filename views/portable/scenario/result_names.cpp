@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/portable/scenario/result_names.h"
 
+#include "engine/scenario/adaptation/learning_rates.h"
 #include "engine/scenario/adaptation/scenario_request.h"
 #include "engine/scenario/architectures.h"
 #include "engine/scenario/cluster/compute_times.h"
@@ -97,11 +98,12 @@ Scenario startingPoint(Scenario scenario) {
 
 /// Whether the results have several optimizers, and one learning rate for each.
 bool hasRatePerOptimizer(const std::vector<Phase>& results) {
-    std::set<Optimizer> optimizers;
-    std::set<std::pair<Optimizer, double>> rates;
+    std::set<std::string> optimizers;
+    std::set<std::pair<std::string, double>> rates;
     for (const Phase& result : results) {
-        optimizers.insert(result.scenario.training.optimizer);
-        rates.emplace(result.scenario.training.optimizer, result.scenario.training.learningRate);
+        const TrainingSettings& training = result.scenario.training;
+        optimizers.insert(optimizerKey(training));
+        rates.emplace(optimizerKey(training), training.learningRate);
     }
     return optimizers.size() > 1 && rates.size() == optimizers.size();
 }

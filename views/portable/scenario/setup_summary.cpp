@@ -150,7 +150,7 @@ QStringList setupFacts(const Scenario& scenario, bool besideLists) {
             shown << fact;
     Scenario unlisted = scenario;
     if (besideLists)
-        trainingChoices(scenario).front().apply(unlisted);
+        trainingChoices(ScenarioRequest(scenario)).front().apply(unlisted);
     return shown + otherSettingTexts(unlisted);
 }
 
