@@ -1372,8 +1372,8 @@
         <translation>IID-Daten</translation>
     </message>
     <message>
-        <source>video-like compute times</source>
-        <translation>Rechenzeiten wie bei Videos</translation>
+        <source>video-like times</source>
+        <translation>Zeiten wie bei Videos</translation>
     </message>
     <message>
         <source>rate %1</source>
@@ -7358,8 +7358,8 @@
         <translation>Beide wurden %1 lang mit fünf Seeds trainiert. Im letzten Viertel erreicht Ihre Wahl im Mittel %2, die Vergleichsbasis %3.</translation>
     </message>
     <message>
-        <source>They reach %1, just short of the worse of these, after %2 and %3.</source>
-        <translation>Sie erreichen %1, also fast den schlechteren dieser Werte, nach %2 und %3.</translation>
+        <source>They reach the target, %1, after %2 and %3.</source>
+        <translation>Sie erreichen das Ziel, %1, nach %2 und %3.</translation>
     </message>
     <message>
         <source>Tuning the learning rates can change the winner.</source>

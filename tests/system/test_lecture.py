@@ -100,7 +100,7 @@ class Lecture(unittest.TestCase):
         pointer.press("alt+1")
         pointer.click("BaselineButton")
         pointer.click("always Ring", rest_s=0.5)
-        pointer.choose("Stragglers", "video-like compute times")
+        pointer.choose("Stragglers", "video-like times")
         self.shows(r"^\d+ ms per epoch: 2\.0× as fast as Ring")
         self.shows(r"eaches 7\d % accuracy about 1\.[5-8]× as fast.*\(rate 0\.1, untuned\)")
         pointer.choose("Training", "momentum 0.9")

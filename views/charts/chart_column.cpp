@@ -123,7 +123,9 @@ std::optional<Figure> ChartColumn::pairFigure(ChartKind kind) {
         return std::nullopt;
     if (kind == learningChart())
         return pairLearningFigure(m_results.price(), m_results.answer(), m_pairClock);
-    return kind == ChartKind::Memory ? pairMemoryFigure(m_results.price()) : std::nullopt;
+    return kind == ChartKind::Memory && (m_lecture || m_results.price().isMemory())
+        ? pairMemoryFigure(m_results.price())
+        : std::nullopt;
 }
 
 ChartChoice ChartColumn::choice() const {

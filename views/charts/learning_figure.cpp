@@ -17,6 +17,7 @@
 
 #include <algorithm>
 #include <cmath>
+#include <utility>
 
 namespace ringside {
 
@@ -206,8 +207,11 @@ void addTarget(Figure& figure, const TimeToQuality& time, const Scenario& scenar
             .marker = side == 0 ? Marker::Square : Marker::Circle,
             .points = {{time.seconds[side], time.target}},
             .variant = curve.variant});
-        figure.marks.push_back({time.seconds[side], durationText(time.seconds[side])});
     }
+    const auto [first, last] = std::ranges::minmax(time.seconds);
+    figure.marks = {{first, durationText(first)}, {last, durationText(last)}};
+    if (last - first < end / 5) // a low chart has space for only one of the two labels
+        figure.marks[0].text += QStringLiteral(", ") + std::exchange(figure.marks[1].text, {});
     const QString name
         = LearningFigureText::tr("target: %1").arg(qualityText(scenario, time.target));
     figure.series.push_back({.name = name,

@@ -87,7 +87,7 @@ SetupBar::SetupBar(QWidget* parent)
     , m_network(new FixedWidthBox<>(tr("Network"), 17, this))
     , m_stragglers(new FixedWidthBox<>(tr("Stragglers"), 17, this))
     , m_model(new FixedWidthBox<>(tr("Model"), 14, this))
-    , m_training(new FixedWidthBox<>(tr("Training"), 21, this))
+    , m_training(new FixedWidthBox<>(tr("Training"), 23, this))
     , m_summary(new ElidedLabel("secondary", this))
     , m_more(new QPushButton(tr("More…"), this))
     , m_reset(new QPushButton(tr("Reset"), this))
@@ -205,6 +205,8 @@ void SetupBar::showShared() {
         return;
     if (!m_model->isHidden() && supports(m_scenario, Capability::Reconfiguration))
         listed << setupFacts(m_scenario).first();
+    if (!m_training->isHidden())
+        listed << optimizerText(m_scenario) << dataSplitText(m_scenario);
     if (!m_stragglers->isHidden())
         listed << settingText("cluster.stragglers", m_scenario, NameStyle::Brief);
     const std::vector<ArchitectureOption> options = mainOptions(m_scenario);

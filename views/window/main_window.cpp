@@ -198,6 +198,7 @@ void MainWindow::makeParts() {
     connect(charts, &ChartColumn::restoreWanted, &m_bench.setup, &SetupEdits::returnTo);
     connect(charts, &ChartColumn::comparisonWanted, compare, &CompareTab::compareScenarios);
     connect(explanation, &RunExplanation::hostCalibrated, calibration, &AutoCalibration::adopt);
+    connect(status, &StatusStrip::priceWanted, &tabs().drawer(), &Drawer::dismiss);
     connect(status, &StatusStrip::explainWanted, explanation, &RunExplanation::explainRun);
     connect(explanation, &RunExplanation::adviceWanted, whatIf,
         [whatIf](const std::optional<Scenario>& scenario) {

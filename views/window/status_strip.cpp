@@ -80,6 +80,7 @@ StatusStrip::StatusStrip(const RunResults& results, const RunNavigator* navigato
     setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Fixed);
     m_sentence->setDetails([this] { return spokenCalculation(); });
     setUpButtons();
+    connect(m_sentence, &Headline::priceClicked, this, &StatusStrip::closeCalculation); // for space
     connect(m_sentence, &Headline::priceClicked, this, &StatusStrip::priceWanted);
     connect(navigator, &RunNavigator::grown, this, &StatusStrip::refresh);
     connect(&results, &RunResults::changed, this, &StatusStrip::refresh);

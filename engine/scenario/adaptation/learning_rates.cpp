@@ -10,7 +10,12 @@ namespace ringside {
 
 namespace {
 
-constexpr double usualSgdRate = 0.1, usualAdamRate = 0.001;
+constexpr double usualSgdRate = 0.1;
+
+/// Adam moves a weight by about its rate per step, and the hyperplane's weights are large.
+double usualAdamRate(const Scenario& scenario) {
+    return scenario.data.source == DataSource::Hyperplane ? 0.03 : 0.001;
+}
 
 /// Momentum m multiplies the effective step by 1 / (1 - m). A threefold step remains stable.
 double momentumRateFactor(const TrainingSettings& training) {
@@ -37,7 +42,7 @@ std::string optimizerKey(const TrainingSettings& training) {
 
 double usualLearningRate(const Scenario& scenario, const Scenario& origin) {
     const TrainingSettings &own = scenario.training, &first = origin.training;
-    double rate = usualAdamRate;
+    double rate = usualAdamRate(scenario);
     if (optimizerKey(own) == optimizerKey(first))
         rate = first.learningRate;
     else if (own.optimizer == Optimizer::Sgd)

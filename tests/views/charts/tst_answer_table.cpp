@@ -119,7 +119,7 @@ public:
                 addChoices(architectureName(row.kind), other, optionChoices(other.request));
         }
         for (int step = 0; const char* text : {"Parameter server", "8 workers", "Ring allreduce",
-                               "one straggler × 4", "Eager, solo", "video-like compute times",
+                               "one straggler × 4", "Eager, solo", "video-like times",
                                "momentum 0.9, rate 0.03", "Ring allreduce", "Eager, majority"}) {
             const Choices choices = setupBarChoices(setup.request, false);
             setup = afterChoice(

@@ -101,8 +101,8 @@ const std::vector<PricedChoice> pricedChoices{{"workers=4", "workers=8", 1.83},
     {"deal=by_class", "@gossip", 0.29}, {"deal=by_class", "@local-sgd", 0.36},
     {"deal=by_class @local-sgd", "period=32", 0.13}, {"video", "@eager-solo"},
     {"video heavy", "@eager-solo"}, {"video", "@eager-majority"}, {"video", "@ps-async"},
-    {"", "compression=top-k"}, {"", "compression=sign"}, {"x4", "@gossip"},
-    {"heavy", "@local-sgd"}, {"adam x4", "@eager-solo"}, {"x4", "@eager-majority"}};
+    {"", "compression=top-k"}, {"", "compression=sign"}, {"x4", "@gossip"}, {"heavy", "@local-sgd"},
+    {"adam x4", "@eager-solo"}, {"x4", "@eager-majority"}};
 
 } // namespace
 
@@ -160,7 +160,9 @@ private slots:
                 const LearningComparison learning = compareLearning(
                     {trainedFrom(setupOf(setup), seed), trainedFrom(setupOf(setup), seed + 5)},
                     true);
-                winners += learning.atEnd != PriceVerdict::Unclear || timeVerdict(learning) != 0 ? 1 : 0;
+                winners += learning.atEnd != PriceVerdict::Unclear || timeVerdict(learning) != 0
+                    ? 1
+                    : 0;
             }
         qInfo("%d of 40 name a winner", winners);
         QVERIFY(winners <= 4);
@@ -171,8 +173,8 @@ private slots:
             QSKIP(fullTierOnly);
         int agreeing = 0, opposite = 0;
         for (const auto& [baseline, change, tunedSpeedup] : pricedChoices) {
-            const PricePair<Scenario> pair = withEqualTraining(
-                setupOf(baseline), setupOf(QString(baseline) + u' ' + change));
+            const PricePair<Scenario> pair
+                = withEqualTraining(setupOf(baseline), setupOf(QString(baseline) + u' ' + change));
             const auto runs = [](const PricePair<Scenario>& both, std::uint64_t seed) {
                 return PricePair<SeededRuns>{
                     trainedFrom(both[0], seed), trainedFrom(both[1], seed)};

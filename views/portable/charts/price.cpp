@@ -127,15 +127,17 @@ QString learningFinding(const LearningComparison& learning, const Scenario& scen
 
 QString learningMethodText(const PricePair<SeededRuns>& runs, const LearningComparison& learning) {
     const Scenario& own = runs[1].scenario;
+    const auto precise = [&own](double quality) {
+        return isRegression(own) ? targetText(own, quality)
+                                 : QLocale().toString(quality, 'f', 1) + QStringLiteral(" %");
+    };
     QStringList sentences{
         PriceText::tr("Both setups were trained for %1 with five seeds. Over the last quarter, "
                       "yours averages %2 and the baseline %3.")
-            .arg(trainingLengthText(runs[0].scenario, own),
-                qualityText(own, learning.finalQuality[1]),
-                qualityText(own, learning.finalQuality[0]))};
+            .arg(trainingLengthText(runs[0].scenario, own), precise(learning.finalQuality[1]),
+                precise(learning.finalQuality[0]))};
     if (const std::optional<TimeToQuality>& time = learning.time)
-        sentences << PriceText::tr("They reach %1, just short of the worse of these, after %2 and "
-                                   "%3.")
+        sentences << PriceText::tr("They reach the target, %1, after %2 and %3.")
                          .arg(targetText(own, time->target), durationText(time->seconds[1]),
                              durationText(time->seconds[0]));
     sentences << PriceText::tr("Tuning the learning rates can change the winner.");
@@ -177,6 +179,7 @@ PricePlan planPrice(const Scenario& baseline, const Scenario& current) {
     plan.runs = {SeededRuns{trained[0]}, SeededRuns{trained[1]}};
     plan.text = plan.hasSameUpdates ? memoryPriceText(baseline, current)
         : std::ranges::all_of(trained, hasTimingFreeUpdates)
+            || baseline.cluster.gradientBits != current.cluster.gradientBits
         ? PriceText::tr("The weight updates differ.")
         : PriceText::tr("The weight updates differ when gradients are late.");
     return plan;
