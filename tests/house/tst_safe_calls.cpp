@@ -42,7 +42,7 @@ const std::vector<Rule>& rules() {
             "stops before a late change and knows no budget; use estimateEpoch()"},
         {"reading", QRegularExpression(R"(\b(ifstream|fopen|readAll)\b)"),
             // The kernel's files, those of a run under way, and files that have been looked at.
-            {"app/ringside-cli/over_machines.cpp", "app/ringside-cli/host_probes.cpp",
+            {"app/ringside-cli/over_machines.cpp", "engine/base/host_load.cpp",
                 "engine/base/usable_cores.cpp", "engine/base/available_memory.cpp",
                 "engine/base/input_guard.cpp", "engine/data/idx.cpp",
                 "engine/data/table_scenario.cpp", "engine/hosts/supplies.cpp", "engine/library",
