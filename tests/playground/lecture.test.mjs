@@ -73,7 +73,7 @@ for (const screen of [laptop, phone]) test(`the class tutorial answers its five 
   assert.equal((await triedRows()).length, 6);
   await tab.page.click('#baseline');
   await tab.page.locator('#baselines button::-p-text(always Ring)').click();
-  await tab.waitForText('#baseline', 'always');
+  await tab.page.waitForSelector('#baseline[data-tag^=always]');
   await pick('#control-stragglers', 'video-like');
   await answered('2.0× as fast as', 'are skipped');
   await tab.waitForText('#price', 'Provisional, with');
