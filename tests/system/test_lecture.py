@@ -129,7 +129,7 @@ class Lecture(unittest.TestCase):
         def is_restored():
             """The chart's last point may be from a second before the crash."""
             *answer, chart = self.results()
-            return answer == before[:2] and "majority, emulated" in chart
+            return answer == before[:2] and re.search(r"majority, (this run|emulated): 0\.798 at 8", chart)
 
         self.until(is_restored)
         self.pointer.click("Menu")

@@ -87,7 +87,7 @@ SetupBar::SetupBar(QWidget* parent)
     , m_network(new FixedWidthBox<>(tr("Network"), 17, this))
     , m_stragglers(new FixedWidthBox<>(tr("Stragglers"), 17, this))
     , m_model(new FixedWidthBox<>(tr("Model"), 14, this))
-    , m_training(new FixedWidthBox<>(tr("Training"), 23, this))
+    , m_training(new FixedWidthBox<>(tr("Training"), 14, this))
     , m_summary(new ElidedLabel("secondary", this))
     , m_more(new QPushButton(tr("More…"), this))
     , m_reset(new QPushButton(tr("Reset"), this))
@@ -278,6 +278,9 @@ void SetupBar::setScenario(const Scenario& scenario, const ScenarioRequest& requ
     showArchitectures();
     showWorkers();
     fillChoices(m_training, trainingChoices(request), scenario, trainingText(scenario));
+    if (supports(scenario, Capability::Training)) // the closed list has no space for the rate
+        m_training->setItemData(m_training->currentIndex(),
+            m_training->currentText().section(QStringLiteral(", "), 0, -2), briefTextRole);
     const ModelList models(request);
     m_model->clear();
     addChoices(m_model, models.choices());
