@@ -171,15 +171,17 @@ QString ScalingRuns::measuringConditions() const {
         return {};
     const int cores = usableCores();
     const bool wasBusy = m_load.wasBusy() || wasCalibratedWhileBusy(m_startedFrom);
+    QString load = wasBusy ? tr("The computer was busy: close other programs and measure again.")
+                           : tr("The computer was not busy otherwise.");
+    if (!isModelTestRun(m_queue.rows().front().file.toStdString()))
+        return load; // the curves of the user's scenario may be far apart
     return (cores < m_curves.maxWorkers
                    ? tr("The workers share %n core(s) and no network, so more workers than cores "
                         "gain nothing, and the curves are close.",
                        nullptr, cores)
                    : tr("The workers share %n core(s) and no network, so the curves are close.",
                        nullptr, cores))
-        + u' '
-        + (wasBusy ? tr("The computer was busy: close other programs and measure again.")
-                   : tr("The computer was not busy otherwise."));
+        + u' ' + load;
 }
 
 void ScalingRuns::announceEnd() {
