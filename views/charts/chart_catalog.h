@@ -139,11 +139,6 @@ std::vector<OfferedChart> offeredCharts(const std::vector<Scenario>&);
 
 /// Draws up a chart, with the subjects and the source for its export.
 Figure makeFigure(ChartKind kind, const ChartData& data, const ChartChoice& choice);
-/// Adds those of the run on screen, during these steps, to a figure that is not in the list.
-void describeRun(Figure&, const ChartData&, const char* chartId, StepRange);
-/// The same for the run with this index in ChartData::runs, which has this name in the figure.
-void describeComparedRun(
-    Figure&, const ChartData&, std::size_t index, const QString& name, StepRange);
 /// ChartData::runs, each with a name.
 ChartRuns namedRuns(const ChartData&, const NamingOptions&);
 /// "steps 5 to 20"

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/charts/panel_figures.h"
 
+#include "views/charts/figure_subjects.h"
 #include "views/contributions/contribution_painter.h"
 #include "views/contributions/contribution_words.h"
 #include "views/figure/figure_picture.h"

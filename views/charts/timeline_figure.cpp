@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "views/charts/figure_subjects.h"
 #include "views/charts/panel_figures.h"
 #include "views/figure/figure_picture.h"
 #include "views/portable/moment/run_store.h"
