@@ -1086,20 +1086,12 @@
         <translation>Reihenfolge der Ankunft</translation>
     </message>
     <message>
-        <source>unfinished</source>
-        <translation>unvollständig</translation>
-    </message>
-    <message>
         <source>Late streaks</source>
         <translation>Späte Serien</translation>
     </message>
     <message>
         <source>Quorum sizes</source>
         <translation>Quorumsgrößen</translation>
-    </message>
-    <message>
-        <source>calibrated on one worker</source>
-        <translation>kalibriert an einem Worker</translation>
     </message>
     <message>
         <source>Longest late streak</source>
@@ -1160,10 +1152,6 @@
     <message>
         <source>How far late gradients shift each worker&apos;s weights, compared with the theoretical bounds</source>
         <translation>Wie weit verspätete Gradienten die Gewichte jedes Workers verschieben, im Vergleich zu den theoretischen Schranken</translation>
-    </message>
-    <message>
-        <source>not an independent check: the prediction was calibrated on a plotted run</source>
-        <translation>die Vorhersage ist an einem gezeigten Lauf kalibriert, also nicht unabhängig</translation>
     </message>
     <message>
         <source>Memory by purpose</source>
@@ -1236,10 +1224,6 @@
     <message>
         <source>Epoch by epoch</source>
         <translation>Verlauf der Epochen</translation>
-    </message>
-    <message>
-        <source>times are means over all phases, and a run with more workers may end before a planned change</source>
-        <translation>die Zeiten sind Mittel über alle Phasen, und ein Lauf mit mehr Workern kann vor einer geplanten Änderung enden</translation>
     </message>
     <message>
         <source>Step time breakdown</source>
@@ -4118,6 +4102,25 @@
     <message>
         <source>look: must be paper, slide, dark or transparent, got &quot;%1&quot;</source>
         <translation>look: muss paper, slide, dark oder transparent sein, ist „%1“</translation>
+    </message>
+</context>
+<context>
+    <name>FigureSubjects</name>
+    <message>
+        <source>unfinished</source>
+        <translation>unvollständig</translation>
+    </message>
+    <message>
+        <source>calibrated on one worker</source>
+        <translation>kalibriert an einem Worker</translation>
+    </message>
+    <message>
+        <source>not an independent check: the prediction was calibrated on a plotted run</source>
+        <translation>die Vorhersage ist an einem gezeigten Lauf kalibriert, also nicht unabhängig</translation>
+    </message>
+    <message>
+        <source>times are means over all phases, and a run with more workers may end before a planned change</source>
+        <translation>die Zeiten sind Mittel über alle Phasen, und ein Lauf mit mehr Workern kann vor einer geplanten Änderung enden</translation>
     </message>
 </context>
 <context>
@@ -9987,6 +9990,26 @@
     <message>
         <source>late gradients replaced</source>
         <translation>verspätete Gradienten ersetzt</translation>
+    </message>
+    <message>
+        <source>no regular full rounds</source>
+        <translation>keine regelmäßigen vollen Runden</translation>
+    </message>
+    <message>
+        <source>no limit on misses</source>
+        <translation>verpasste Runden unbegrenzt</translation>
+    </message>
+    <message>
+        <source>no limit on pending gradients</source>
+        <translation>ausstehende Gradienten unbegrenzt</translation>
+    </message>
+    <message>
+        <source>fixed quorum</source>
+        <translation>festes Quorum</translation>
+    </message>
+    <message>
+        <source>no model synchronization</source>
+        <translation>kein Angleichen der Modelle</translation>
     </message>
 </context>
 <context>

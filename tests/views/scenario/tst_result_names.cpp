@@ -209,6 +209,18 @@ private slots:
         QVERIFY2(name.contains("straggler × 4") && !name.contains("Adam"), qPrintable(name));
     }
 
+    void zeroThatMeansOffIsNotNamedAsANumber() {
+        const Scenario off = chosenInBar(ArchitectureKind::EagerQuorum, {"adapt_every=0"});
+        QStringList texts;
+        for (const Setting& field : settings())
+            if (QString(field.about).contains(QRegularExpression("0 = (never|off)")))
+                texts << settingText(field.path, off, NameStyle::Brief);
+        QVERIFY(texts.contains("fixed quorum"));
+        QCOMPARE(texts.filter("0"), QStringList());
+        const Scenario on = withSetting(off, "adapt_every=5");
+        QVERIFY(settingText("architecture.adapt_every", on, NameStyle::Brief).contains("every 5"));
+    }
+
     void serversAreCounted() {
         QCOMPARE(briefNames({chosenInBar(ArchitectureKind::Ps),
                      chosenInBar(ArchitectureKind::Ps, {"servers=4"}),

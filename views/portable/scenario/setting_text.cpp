@@ -185,6 +185,24 @@ QString lengthPhrase(const Scenario& scenario) {
                           : unitText(training.epochs, Unit::Epochs);
 }
 
+/// Empty unless the setting is 0, and 0 switches it off.
+QString switchedOffText(const std::string& path, const Scenario& scenario) {
+    constexpr std::pair<std::string_view, const char*> texts[]{
+        {"architecture.full_round_every",
+            QT_TRANSLATE_NOOP("SettingText", "no regular full rounds")},
+        {"architecture.streak_limit", QT_TRANSLATE_NOOP("SettingText", "no limit on misses")},
+        {"architecture.pending_limit",
+            QT_TRANSLATE_NOOP("SettingText", "no limit on pending gradients")},
+        {"architecture.adapt_every", QT_TRANSLATE_NOOP("SettingText", "fixed quorum")},
+        {"architecture.model_sync_every_epochs",
+            QT_TRANSLATE_NOOP("SettingText", "no model synchronization")},
+    };
+    for (const auto& [field, text] : texts)
+        if (path == field && setting(field)->value(scenario) == 0)
+            return SettingText::tr(text);
+    return {};
+}
+
 /// A function of the scenario, and optionally of the path.
 struct PhraseFunction {
     using OfScenario = QString (*)(const Scenario&);
@@ -229,7 +247,7 @@ constexpr PhraseRow phraseRows[]{
     {"architecture.compression", {}, compressionPhrase},
     {"architecture.keep", {}, {}, true},
     {"architecture.buckets", {}, bucketPhrase},
-    {"architecture."},
+    {"architecture.", {}, switchedOffText},
     {"cluster.racks", {},
         [](const Scenario& s) {
             return s.cluster.racks == 1 ? SettingText::tr("no racks")
