@@ -81,12 +81,11 @@ std::string processText(const ProcessCheck& check) {
 Lesson lessonOf(const std::string& name, std::string_view language) {
     if (foldedText(name).ends_with(".md") || name.find('/') != std::string::npos)
         return readLessonFile(name);
+    if (const std::optional<std::size_t> number = builtInLessonNumber(name))
+        return readBuiltInLesson(builtInLessons()[*number], language);
     std::vector<std::string> names;
-    for (const BuiltInLesson& builtIn : builtInLessons()) {
-        if (builtIn.name == name)
-            return readBuiltInLesson(builtIn, language);
+    for (const BuiltInLesson& builtIn : builtInLessons())
         names.emplace_back(builtIn.name);
-    }
     throw ScenarioError("",
         "There is no built-in lesson \"" + name + "\"; the closest match is \""
             + nearestName(name, names) + "\". Lesson files must end with .md.");

@@ -54,6 +54,13 @@ bool isLessonName(const std::filesystem::path& path) {
 
 } // namespace
 
+std::optional<std::size_t> builtInLessonNumber(std::string_view name) {
+    const auto& lessons = builtInLessons();
+    const auto found = std::ranges::find(lessons, name, &BuiltInLesson::name);
+    return found == lessons.end() ? std::nullopt
+                                  : std::optional(std::size_t(found - lessons.begin()));
+}
+
 std::string_view titleOf(const BuiltInLesson& lesson, std::string_view language) {
     const std::string_view text = language == "de" ? lesson.german : lesson.text;
     return text.substr(2, text.find('\n') - 2); // behind "# "

@@ -3,6 +3,7 @@
 
 #include "engine/lesson/lesson.h"
 
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -17,6 +18,8 @@ struct BuiltInLesson {
 };
 /// In the order of the course. A lesson's number is its index.
 const std::vector<BuiltInLesson>& builtInLessons();
+/// The number of the lesson with this name, if there is one.
+std::optional<std::size_t> builtInLessonNumber(std::string_view name);
 /// Its title in this language, for lists.
 std::string_view titleOf(const BuiltInLesson&, std::string_view language = "en");
 /// The lesson in this language ("de"), or else in English. Throws ScenarioError.

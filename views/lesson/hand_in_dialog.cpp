@@ -31,9 +31,7 @@ using LessonAnswers = AnswerBook::LessonAnswers;
 LessonSource answeredSource(const LessonAnswers& answers) {
     if (!answers.file.empty())
         return QString::fromStdString(answers.file);
-    const auto& lessons = builtInLessons();
-    const auto found = std::ranges::find(lessons, answers.lesson, &BuiltInLesson::name);
-    return found == lessons.end() ? LessonSource() : LessonSource(int(found - lessons.begin()));
+    return LessonSource::named(answers.lesson);
 }
 
 QString answeredTitle(const LessonAnswers& answers) {

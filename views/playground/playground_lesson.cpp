@@ -15,12 +15,12 @@ namespace {
 using Json = nlohmann::json;
 
 Lesson lessonNamed(const std::string& name) {
-    const auto found = std::ranges::find(builtInLessons(), name, &BuiltInLesson::name);
-    if (found == builtInLessons().end())
+    const LessonSource source = LessonSource::named(name);
+    if (source.isNone())
         throw Error(PlaygroundText::tr("There is no lesson named %1.")
                         .arg(QString::fromStdString(name))
                         .toStdString());
-    return readBuiltInLesson(*found, lessonLanguage().toStdString());
+    return source.read();
 }
 
 Json addressOfSetup(const ComparedSetup& setup) {

@@ -1,19 +1,16 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/portable/lesson/course.h"
 
-#include "engine/lesson/lesson_files.h"
+#include "views/portable/lesson/prepared_lesson.h"
 
 #include <QCoreApplication>
-
-#include <algorithm>
 
 namespace ringside {
 
 namespace {
 
 int lessonIndex(std::string_view name) {
-    const auto& lessons = builtInLessons();
-    return int(std::ranges::find(lessons, name, &BuiltInLesson::name) - lessons.begin());
+    return LessonSource::named(name).number;
 }
 
 } // namespace

@@ -111,10 +111,7 @@ constexpr std::array<std::string_view, 3> demonstrationLessons{
 LessonSource partOfDemonstration(std::size_t place) {
     if (place >= demonstrationLessons.size())
         return {};
-    const auto& lessons = builtInLessons();
-    const auto found
-        = std::ranges::find(lessons, demonstrationLessons.at(place), &BuiltInLesson::name);
-    LessonSource source(int(found - lessons.begin()));
+    LessonSource source = LessonSource::named(demonstrationLessons.at(place));
     source.inDemonstration = true;
     return source;
 }
@@ -314,6 +311,11 @@ void PreparedLesson::replace(const std::string& run, const QString& path, RunFac
 
 LessonSource LessonSource::demonstration() {
     return partOfDemonstration(0);
+}
+
+LessonSource LessonSource::named(std::string_view name) {
+    const std::optional<std::size_t> found = builtInLessonNumber(name);
+    return found ? LessonSource(int(*found)) : LessonSource();
 }
 
 LessonSource LessonSource::next() const {

@@ -123,6 +123,8 @@ struct LessonSource {
         : number(place) { }
     LessonSource(const QString& path)
         : file(path) { }
+    /// The built-in lesson with this name, or none.
+    static LessonSource named(std::string_view name);
     /// The first of three lessons that tell one story in 25 minutes; they follow each other.
     static LessonSource demonstration();
     int number = -1;
