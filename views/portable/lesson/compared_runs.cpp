@@ -10,6 +10,7 @@
 #include "views/portable/scenario/scenario_field.h"
 #include "views/portable/scenario/setting_text.h"
 #include "views/portable/words/catalog_words.h"
+#include "views/portable/words/fault_text.h"
 
 #include <QCoreApplication>
 #include <QLocale>
@@ -180,11 +181,15 @@ std::vector<Choice> settingChoices(
 }
 
 Try simulatedTry(const Scenario& scenario, bool train, const QString& record) {
+    if (const std::vector<Fault> errors = validate(scenario); !errors.empty())
+        return {{}, faultText(errors.front())};
     try {
         SimulateOptions options;
         options.recordPath = record.toStdString();
         options.train = train;
         return {RunFacts(simulate(scenario, options)), {}};
+    } catch (const ScenarioError& error) {
+        return {{}, faultText(error.faults().front())};
     } catch (const Error& error) {
         return {{}, QString::fromUtf8(error.what())};
     }

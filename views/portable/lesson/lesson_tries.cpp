@@ -7,6 +7,7 @@
 #include "views/portable/lesson/lesson_parts.h"
 #include "views/portable/scenario/choices.h"
 #include "views/portable/scenario/scenario_field.h"
+#include "views/portable/words/fault_text.h"
 
 #include <algorithm>
 #include <cmath>
@@ -120,7 +121,7 @@ Json tryOf(const std::vector<std::vector<Choice>>& choices, std::size_t number,
         return Json::array({tried.number, tried.facts.fact(settings.fact()).value,
             controlWords(scenario, settings.controls()).toStdString(), runs.pairJson(pair)});
     } catch (const ScenarioError& error) {
-        return error.what();
+        return faultText(error.faults().front()).toStdString();
     }
 }
 

@@ -4,6 +4,7 @@
 #include "engine/base/error.h"
 #include "engine/scenario/schema/scenario_json.h"
 #include "engine/simulated/simulate.h"
+#include "views/portable/words/fault_text.h"
 
 #include <algorithm>
 #include <numeric>
@@ -86,7 +87,7 @@ const PlayedRuns::Try& PlayedRuns::tried(const Scenario& scenario, bool train, b
         place->second.number = add(
             scenario, options.recordPath, {manyRounds ? triedContributionRounds : triedRounds});
     } catch (const ScenarioError& error) { // these settings do not go together
-        place->second.fault = QString::fromUtf8(error.what());
+        place->second.fault = faultText(error.faults().front());
     }
     return place->second;
 }
