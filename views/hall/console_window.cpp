@@ -6,6 +6,7 @@
 #include "views/hall/recordings.h"
 #include "views/lesson/act_bars.h"
 #include "views/lesson/lesson_controls.h"
+#include "views/lesson/pair_bar.h"
 #include "views/theme/window_style.h"
 #include "views/widgets/audience_screen.h"
 #include "views/widgets/plain_label.h"
@@ -49,6 +50,16 @@ QString stateName(LessonStep step) {
         break;
     }
     return ConsoleWindow::tr("Transfer");
+}
+
+/// The card must have only its title so far.
+void addBesideTitle(QVBoxLayout* card, QWidget* control) {
+    QWidget* title = card->itemAt(0)->widget();
+    card->removeWidget(title);
+    auto* head = new QHBoxLayout;
+    head->addWidget(title, 1);
+    head->addWidget(control);
+    card->addLayout(head);
 }
 
 } // namespace
@@ -205,7 +216,17 @@ void ConsoleWindow::makeCards() {
     next->addStretch();
     next->addWidget(m_then);
     next->addWidget(m_report);
-    makeCard(tr("Audience screen"), 0, 1)->addWidget(m_mirror, 1);
+    QVBoxLayout* audience = makeCard(tr("Audience screen"), 0, 1);
+    m_openPair = PairBar::makeOpenButton();
+    QSizePolicy policy = m_openPair->sizePolicy();
+    policy.setRetainSizeWhenHidden(true); // the preview keeps its size
+    m_openPair->setSizePolicy(policy);
+    connect(m_openPair, &QPushButton::clicked, this, [this] {
+        if (const LessonPair* pair = m_lecture.pair())
+            emit pairRequested(ComparedSetup(pair->setup));
+    });
+    addBesideTitle(audience, m_openPair);
+    audience->addWidget(m_mirror, 1);
     auto* controls = new QWidget;
     m_controls = new QVBoxLayout(controls);
     m_controls->setContentsMargins({});
@@ -214,12 +235,8 @@ void ConsoleWindow::makeCards() {
     QVBoxLayout* answers = makeCard(tr("Votes"), 1, 1);
     m_showAnswer = new QCheckBox(tr("Show the correct answer"));
     connect(m_showAnswer, &QCheckBox::clicked, this, &ConsoleWindow::refresh);
-    auto* head = new QHBoxLayout;
-    answers->removeWidget(m_answersTitle);
     m_answersTitle->setWordWrap(true); // for the error of a try
-    head->addWidget(m_answersTitle, 1);
-    head->addWidget(m_showAnswer);
-    answers->addLayout(head);
+    addBesideTitle(answers, m_showAnswer);
     answers->addWidget(m_answers);
     answers->addStretch();
     static_cast<QVBoxLayout*>(layout())->addLayout(m_cards, 1);
@@ -305,6 +322,7 @@ void ConsoleWindow::refresh() {
     m_hands->refresh(m_theme, showsSolution());
     m_again->setText(m_lecture.isReplaying() ? tr("Run live") : tr("Vote again"));
     m_again->setEnabled(m_lecture.isReplaying() || m_hands->counted() > 0);
+    m_openPair->setVisible(m_lecture.pair() != nullptr);
     showControls();
     refreshPage();
 }

@@ -50,6 +50,7 @@ public slots:
 
 signals:
     void lastRowChosen(int pictureHeights);
+    void pairRequested(const ringside::ComparedSetup& setup);
 
     void closed();
     void visibilityChanged(bool visible);
@@ -96,7 +97,7 @@ private:
     QVBoxLayout* m_controls;
     QLabel* m_answersTitle;
     QCheckBox* m_showAnswer = nullptr;
-    QPushButton *m_goOn = nullptr, *m_again = nullptr, *m_black = nullptr;
+    QPushButton *m_goOn = nullptr, *m_again = nullptr, *m_black = nullptr, *m_openPair = nullptr;
     int m_visit = -1; ///< Lecture::visit() of the controls on screen
     LessonPlace m_shown; ///< on screen
 };

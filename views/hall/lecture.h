@@ -76,6 +76,11 @@ public:
     void voteAgain();
     /// What may be changed now, so that the hall can call out values.
     const ComparedRuns* compared() const { return m_controller.compared(); }
+    /// The comparison of this page or its latest try; null if there is none.
+    const LessonPair* pair() const {
+        const std::optional<LessonPair>& latest = m_controller.pair();
+        return latest && m_tryError.isEmpty() ? &*latest : nullptr;
+    }
     void tryScenario(const Scenario& scenario) { m_controller.simulateTry(scenario); }
     /// Why the latest try has no result; empty if it has one.
     const QString& tryError() const { return m_tryError; }

@@ -65,9 +65,8 @@ HallPage Lecture::page() const {
     // Votes, clues and stacked timelines need the whole page.
     const Place picture = lesson()->picture(place().act());
     const bool isStacked = picture.stackedIn && picture.panel == "timeline";
-    if (const std::optional<LessonPair>& pair = m_controller.pair();
-        pair && place().step() != LessonStep::Compare && !place().looks() && !isStacked)
-        page.result = unbroken(pair->answer.headline());
+    if (pair() && place().step() != LessonStep::Compare && !place().looks() && !isStacked)
+        page.result = unbroken(pair()->answer.headline());
     switch (place().step()) {
     case LessonStep::Situation:
         if (lesson()->picture(Act::Situation).panel == "epoch-time")

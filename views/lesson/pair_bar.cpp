@@ -12,14 +12,20 @@ PairBar::PairBar(QWidget* parent)
     : QFrame(parent)
     , m_headline(new Headline) {
     setObjectName(QStringLiteral("panel"));
-    auto* open = new QPushButton(tr("Open on the Run tab"));
-    open->setToolTip(tr("Runs this comparison, and shows its effect on accuracy or memory."));
+    QPushButton* open = makeOpenButton();
     connect(open, &QPushButton::clicked, this, [this] { emit openRequested(m_setup); });
     auto* row = new QHBoxLayout(this);
     row->setContentsMargins(16, 4, 12, 4);
     row->addWidget(m_headline, 1);
     row->addWidget(open);
     hide();
+}
+
+QPushButton* PairBar::makeOpenButton() {
+    auto* open = new QPushButton(tr("Open on the Run tab"));
+    open->setObjectName(QStringLiteral("openPair"));
+    open->setToolTip(tr("Runs this comparison, and shows its effect on accuracy or memory."));
+    return open;
 }
 
 void PairBar::setPair(const std::optional<LessonPair>& pair) {

@@ -5,6 +5,8 @@
 
 #include <QFrame>
 
+class QPushButton;
+
 namespace ringside {
 
 class Headline;
@@ -14,6 +16,9 @@ class PairBar : public QFrame {
     Q_OBJECT
 public:
     explicit PairBar(QWidget* parent = nullptr);
+
+    /// The presenter console has the same button.
+    static QPushButton* makeOpenButton();
 
     /// Without a pair, the bar is hidden.
     void setPair(const std::optional<LessonPair>& pair);

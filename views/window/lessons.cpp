@@ -118,11 +118,7 @@ LessonWindow* Lessons::makeLesson() {
     m_bench.appearance.dress(lesson);
     connect(lesson, &LessonWindow::closed, this,
         [this, lesson] { showPage(m_list).select(lesson->source()); });
-    connect(lesson, &LessonWindow::pairRequested, this, [this](const ComparedSetup& setup) {
-        m_bench.tabs->select(Tab::Run);
-        m_bench.setup.replace(setup, tr("Comparison from a lesson"));
-        m_bench.session.start();
-    });
+    connect(lesson, &LessonWindow::pairRequested, this, &Lessons::runPair);
     return lesson;
 }
 
@@ -137,7 +133,19 @@ ConsoleWindow* Lessons::makeConsole() {
         [this](int heights) { m_bench.settings.setLastRow(heights); });
     connect(console, &ConsoleWindow::closed, this,
         [this, console] { showPage(m_list).select(console->lecture().source()); });
+    connect(
+        console, &ConsoleWindow::pairRequested, this, [this, console](const ComparedSetup& setup) {
+            if (console->hall().isVisible()) // the audience follows to the Run tab
+                emit presentationRequested();
+            runPair(setup);
+        });
     return console;
+}
+
+void Lessons::runPair(const ComparedSetup& setup) {
+    m_bench.tabs->select(Tab::Run);
+    m_bench.setup.replace(setup, tr("Comparison from a lesson"));
+    m_bench.session.start();
 }
 
 void Lessons::open(const LessonSource& source) {

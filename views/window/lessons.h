@@ -31,6 +31,7 @@ public:
 signals:
     /// Null when the presenter console is hidden.
     void consoleChanged(ringside::ConsoleWindow* visible);
+    void presentationRequested();
 
 private:
     LessonList* makeList();
@@ -39,6 +40,7 @@ private:
     template <typename Content>
     Content& showPage(LazyPage<Content>* page);
     DisplayedRun displayed() const;
+    void runPair(const ComparedSetup& setup);
     void chooseFile();
     void keepScene();
     StudentDialog* askForStudent();

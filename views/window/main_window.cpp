@@ -166,8 +166,10 @@ void MainWindow::makeParts() {
     auto* presentation = new Presentation(m_bench, m_runPage, m_setupBar, m_runBar);
     new PresenterRemote(m_bench, compare, presentation);
     new RunPlace(m_bench, m_runPage->timeline());
-    connect(
-        new Lessons(m_bench), &Lessons::consoleChanged, presentation, &Presentation::setConsole);
+    auto* lessons = new Lessons(m_bench);
+    connect(lessons, &Lessons::consoleChanged, presentation, &Presentation::setConsole);
+    connect(lessons, &Lessons::presentationRequested, presentation,
+        [presentation] { presentation->set(true); });
     new HelpMenu(m_bench, edit);
     m_bench.preloader.addPage(m_setup);
     m_bench.menus.file->addSeparator();

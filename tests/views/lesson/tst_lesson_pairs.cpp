@@ -9,7 +9,9 @@
 #include "views/widgets/headline.h"
 #include "views/window/lessons.h"
 #include "views/window/main_window.h"
+#include "views/window/presentation.h"
 
+#include <QAbstractSpinBox>
 #include <QComboBox>
 #include <QLabel>
 #include <QPushButton>
@@ -145,6 +147,64 @@ private slots:
         emit m_lesson->findChild<LessonControls*>()->edited(
             m_lesson->lesson()->rehearsal().scenario("normal"));
         QTRY_VERIFY2(headline().contains("as with 5 workers"), qPrintable(headline()));
+    }
+
+    void anImpossibleTryIsRefusedByTheNameOfItsControl_data() {
+        QTest::addColumn<int>("number");
+        QTest::addColumn<QString>("typed");
+        QTest::addColumn<QString>("error");
+        QTest::newRow("quorum") << 9 << "99"
+                                << "Quorum: must be at most the number of workers";
+        QTest::newRow("split") << 20 << "7"
+                               << "Micro-batches: a batch of";
+        QTest::newRow("bandwidth") << 2 << "0"
+                                   << "Bandwidth: must be";
+    }
+    void anImpossibleTryIsRefusedByTheNameOfItsControl() {
+        QFETCH(int, number);
+        QFETCH(QString, typed);
+        QFETCH(QString, error);
+        open(number);
+        turnTo(LessonStep::Flip);
+        auto* box = m_lesson->findChild<LessonControls*>()->findChild<QAbstractSpinBox*>();
+        const QString before = headline();
+        box->selectAll();
+        QTest::keyClicks(box, typed);
+        emit box->editingFinished();
+        QTRY_VERIFY(headline() != before);
+        QVERIFY2(labelWith(error), qPrintable(headline()));
+        QVERIFY(!bar()->isVisible());
+    }
+
+    void theClassFollowsThePairToTheRunTabAndBack() {
+        m_window->findChild<Lessons*>()->openInClass(2);
+        auto* console = m_window->findChild<ConsoleWindow*>();
+        Lecture& lecture = console->lecture();
+        QTRY_VERIFY(lecture.lesson() && console->hall().isVisible());
+        auto* button = console->findChild<QPushButton*>("openPair");
+        QVERIFY(button);
+        for (int page = 0; page < 20 && lecture.place().step() < LessonStep::Compare; ++page) {
+            QVERIFY(!button->isVisible());
+            lecture.goOn();
+        }
+        QVERIFY(button->isVisible());
+        for (int page = 0; page < 20 && lecture.page().result.isEmpty(); ++page)
+            lecture.goOn();
+        const QString shown = lecture.page().result;
+        const LessonPlace place = lecture.place();
+
+        QTest::mouseClick(button, Qt::LeftButton);
+        QCOMPARE(m_window->tabs().current(), Tab::Run);
+        QVERIFY(m_window->findChild<Presentation*>()->isOn());
+        QVERIFY(!console->hall().isVisible());
+        const Workbench& bench = m_window->bench();
+        QTRY_VERIFY(haveSameSettings(bench.results.answer().own.scenario, bench.setup.scenario())
+            && !bench.results.isAnswerPending() && bench.session.state() == SessionState::Idle);
+        QVERIFY(!shown.isEmpty());
+        QVERIFY2(shown.contains(unbroken(bench.results.answer().headline())), qPrintable(shown));
+
+        m_window->tabs().select(Tab::Lessons);
+        QVERIFY(console->isVisible() && lecture.place() == place);
     }
 
     void aWrongPredictionGetsItsFeedback() {
