@@ -108,10 +108,10 @@ void verifyVariation(const Lesson& lesson, const nlohmann::json& tries) {
         QVERIFY2(
             words.size() > 1 && words.size() == control["words"].size(), control.dump().c_str());
     }
-    std::set<double> values;
+    std::set<std::string> values; // a target that is never reached gives null
     for (const nlohmann::json& tried : tries["tries"])
         if (tried.is_array())
-            values.insert(tried[1].get<double>());
+            values.insert(tried[1].dump());
     QVERIFY2(values.size() > 1, "the chart ignores the choice");
 
     const auto found = answerable.find(lesson.name);
