@@ -4,6 +4,7 @@
 // only some fail, except in the full tier: that takes minutes.
 #include "engine/base/error.h"
 #include "engine/export/export_data.h"
+#include "engine/export/export_table.h"
 #include "tests/hostile/examples.h"
 #include "tests/hostile/failing_memory.h"
 #include "tests/hostile/intakes.h"
@@ -111,6 +112,13 @@ private slots:
             reinterpret_cast<const std::uint8_t*>(example.data()), example.size());
         const bool plain = QStringList{"idx", "csv", "frame", "telemetry"}.contains(name);
         failEach([&] { intake.take(bytes); }, plain ? Blocks::Counted : Blocks::LostByJson);
+    }
+
+    void copyingACell() {
+        const Cell text = std::string(100, 'x');
+        std::vector<Cell> copies;
+        failEach([&] { std::vector<Cell>(2, text).swap(copies); }, Blocks::Counted);
+        QVERIFY(std::get<std::string>(copies.back()) == std::get<std::string>(text));
     }
 
     void exports_data() {
