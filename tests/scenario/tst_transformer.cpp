@@ -16,6 +16,7 @@
 #include <QTest>
 
 #include <cmath>
+#include <set>
 
 using namespace ringside;
 
@@ -88,6 +89,18 @@ private slots:
             const double bytes = peakMemory(TransformerCosts(scenario)).low.modelState();
             QCOMPARE(std::round(bytes / 1e8) / 10, published.at(std::size_t(stage)));
         }
+    }
+
+    void oneReplicaNeedsNoBuffersForZero() {
+        Scenario scenario = llama();
+        scenario.cluster.workers = 1;
+        std::set<double> totals;
+        for (const int stage : {1, 2, 3}) {
+            scenario.architecture.kind = ArchitectureKind::Sharded;
+            scenario.architecture.zeroStage = stage;
+            totals.insert(peakMemory(TransformerCosts(scenario)).low.total());
+        }
+        QCOMPARE(totals.size(), 1U);
     }
 
     void precisionSetsStateAndActivations() {

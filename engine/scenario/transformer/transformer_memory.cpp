@@ -51,7 +51,7 @@ MemoryRange stageMemory(const TransformerCosts& costs, int stage) {
         * (costs.zeroStage == 3        ? 3
                 : costs.zeroStage == 2 ? 1
                                        : 0);
-    memory.buffers = reserveBytes + unsharded * costs.layerParameters;
+    memory.buffers = reserveBytes + (grid.replicas > 1 ? unsharded * costs.layerParameters : 0);
     memory.microbatches = passesInFlight(grid, stage);
     memory.activations = costs.keptBytes * content.layers * memory.microbatches / grid.virtualStages
         + costs.recomputedBytes + (content.hasHead ? costs.logitBytes : 0);
