@@ -239,12 +239,18 @@ QString memoryPriceText(const Scenario& baseline, const Scenario& current) {
     const double own = peakWorkerMemory(current).total(),
                  other = peakWorkerMemory(baseline).total();
     const bool isTransformer = supports(current, Capability::GpuCosts);
+    const auto gathersLayers = [](const Scenario& one) {
+        return shardsState(one.architecture.kind) && one.architecture.zeroStage == 3;
+    };
     QStringList sentences;
     if (std::abs(own / other - 1) > notableChange)
         sentences << (isTransformer
                 ? PriceText::tr("Peak memory per GPU: %1 against %2, with fused kernels.")
                 : current.cluster.gradientBytes
                 ? PriceText::tr("Model state per worker: %1 against %2.")
+                : gathersLayers(current) || gathersLayers(baseline)
+                ? PriceText::tr("Memory per worker: %1 against %2, without gathered layers and "
+                                "other temporary buffers.")
                 : PriceText::tr("Memory per worker: %1 against %2, without temporary buffers."))
                          .arg(memoryAmountText(current, own), memoryAmountText(baseline, other));
     if (shardsState(current.architecture.kind) && current.architecture.zeroStage == 1
