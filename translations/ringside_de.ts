@@ -7365,6 +7365,10 @@
         <source>Memory per worker: %1 against %2, without temporary buffers.</source>
         <translation>Speicher pro Worker: %1 gegenüber %2, ohne temporäre Puffer.</translation>
     </message>
+    <message>
+        <source>Memory per worker: %1 against %2, without gathered layers and other temporary buffers.</source>
+        <translation>Speicher pro Worker: %1 gegenüber %2, ohne gesammelte Schichten und andere temporäre Puffer.</translation>
+    </message>
 </context>
 <context>
     <name>ResidualText</name>
@@ -17379,6 +17383,10 @@ Kreuz: verworfen. Unterstrichen: Ergebnis verworfen. Getönte Spalte: volle Rund
         <source>The simulation is running.</source>
         <translation>Die Simulation läuft.</translation>
     </message>
+    <message>
+        <source>Simulating …</source>
+        <translation>Simulation läuft …</translation>
+    </message>
 </context>
 <context>
     <name>ringside::LensPlayer</name>
@@ -18515,6 +18523,10 @@ Kreuz: verworfen. Unterstrichen: Ergebnis verworfen. Getönte Spalte: volle Rund
     <message>
         <source>Runs this comparison, and shows its effect on accuracy or memory.</source>
         <translation>Führt diesen Vergleich aus und zeigt seine Wirkung auf Genauigkeit oder Speicher.</translation>
+    </message>
+    <message>
+        <source>Simulating …</source>
+        <translation>Simulation läuft …</translation>
     </message>
 </context>
 <context>

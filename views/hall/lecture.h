@@ -79,7 +79,7 @@ public:
     /// The comparison of this page or its latest try; null if there is none.
     const LessonPair* pair() const {
         const std::optional<LessonPair>& latest = m_controller.pair();
-        return latest && m_tryError.isEmpty() ? &*latest : nullptr;
+        return latest && m_tryError.isEmpty() && !m_isSimulating ? &*latest : nullptr;
     }
     void tryScenario(const Scenario& scenario) { m_controller.simulateTry(scenario); }
     /// Why the latest try has no result; empty if it has one.
@@ -143,6 +143,7 @@ private:
     QString m_tryError;
     int m_visit = 0;
     bool m_black = false;
+    bool m_isSimulating = false; ///< a try
 };
 
 } // namespace ringside

@@ -65,8 +65,12 @@ HallPage Lecture::page() const {
     // Votes, clues and stacked timelines need the whole page.
     const Place picture = lesson()->picture(place().act());
     const bool isStacked = picture.stackedIn && picture.panel == "timeline";
-    if (pair() && place().step() != LessonStep::Compare && !place().looks() && !isStacked)
-        page.result = unbroken(pair()->answer.headline());
+    if (place().step() != LessonStep::Compare && !place().looks() && !isStacked) {
+        if (pair())
+            page.result = unbroken(pair()->answer.headline());
+        else if (m_isSimulating && m_controller.pair())
+            page.result = tr("Simulating …");
+    }
     switch (place().step()) {
     case LessonStep::Situation:
         if (lesson()->picture(Act::Situation).panel == "epoch-time")

@@ -3,6 +3,7 @@
 
 #include "engine/base/error.h"
 #include "views/lesson/lesson_summary.h"
+#include "views/portable/words/fault_text.h"
 #include "views/widgets/background.h"
 
 #include <algorithm>
@@ -206,6 +207,7 @@ void LessonController::simulateTry(const Scenario& scenario, bool writeRecord) {
         stopRuns();
     m_trySettings = scenario;
     const int number = ++*m_tries;
+    emit tryStarted();
     if (writeRecord && !m_tryFolder)
         m_tryFolder = std::make_shared<QTemporaryDir>();
     const QString record = writeRecord
@@ -241,6 +243,10 @@ void LessonController::simulateTry(const Scenario& scenario, bool writeRecord) {
 void LessonController::runTry() {
     if (!m_compared || hasPendingRuns())
         return;
+    if (const std::vector<Fault> errors = validate(m_trySettings); !errors.empty()) {
+        emit trySimulationFailed(faultText(errors.front()));
+        return;
+    }
     setState(RunState::Trying);
     m_runningTry = m_trySettings;
     emit runRequested(m_runningTry, m_tryClusterSeconds, tryRunSeconds);

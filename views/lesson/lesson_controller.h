@@ -101,6 +101,8 @@ signals:
     /// One of the lesson's runs, or its replay, has begun.
     void runStarted(const std::string& run);
     void replayProgressed();
+    /// pair() is out of date until the try finishes or fails.
+    void tryStarted();
     /// compared() has a new value. `record` is empty unless simulateTry() wrote one.
     void tryFinished(const QString& record);
     void trySimulationFailed(const QString& error);

@@ -100,9 +100,12 @@ void LessonWindow::connectController() {
     connect(&m_controller, &LessonController::placeChanged, this, &LessonWindow::showPage);
     connect(&m_controller, &LessonController::runStarted, this,
         [this](const std::string& run) { keep("run", {}, run); });
-    connect(&m_controller, &LessonController::tryFinished, this, [this](const QString& record) {
+    connect(&m_controller, &LessonController::tryStarted, this, [this] {
         if (!place().isAnswered()) // the note is the verdict then
             m_note->clear();
+        m_pair->setPending();
+    });
+    connect(&m_controller, &LessonController::tryFinished, this, [this](const QString& record) {
         if (!record.isEmpty())
             m_panels->look(triedPicture(), record);
         showTries();

@@ -10,14 +10,14 @@ namespace ringside {
 
 PairBar::PairBar(QWidget* parent)
     : QFrame(parent)
-    , m_headline(new Headline) {
+    , m_headline(new Headline)
+    , m_open(makeOpenButton()) {
     setObjectName(QStringLiteral("panel"));
-    QPushButton* open = makeOpenButton();
-    connect(open, &QPushButton::clicked, this, [this] { emit openRequested(m_setup); });
+    connect(m_open, &QPushButton::clicked, this, [this] { emit openRequested(m_setup); });
     auto* row = new QHBoxLayout(this);
     row->setContentsMargins(16, 4, 12, 4);
     row->addWidget(m_headline, 1);
-    row->addWidget(open);
+    row->addWidget(m_open);
     hide();
 }
 
@@ -32,7 +32,13 @@ void PairBar::setPair(const std::optional<LessonPair>& pair) {
     m_headline->setAnswer(pair ? pair->answer : SetupAnswer());
     if (pair)
         m_setup = pair->setup;
+    m_open->setEnabled(true);
     setVisible(pair.has_value());
+}
+
+void PairBar::setPending() {
+    m_headline->setText(tr("Simulating …"));
+    m_open->setEnabled(false);
 }
 
 } // namespace ringside

@@ -22,12 +22,15 @@ public:
 
     /// Without a pair, the bar is hidden.
     void setPair(const std::optional<LessonPair>& pair);
+    /// Replaces the result, which belongs to earlier settings, until the next setPair().
+    void setPending();
 
 signals:
     void openRequested(const ringside::ComparedSetup& setup);
 
 private:
     Headline* m_headline;
+    QPushButton* m_open;
     ComparedSetup m_setup;
 };
 

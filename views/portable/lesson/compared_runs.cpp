@@ -126,13 +126,17 @@ std::optional<std::size_t> ComparedRuns::asked(const LessonQuestion& question) c
     return run == m_runs.end() ? std::nullopt : std::optional(std::size_t(run - m_runs.begin()));
 }
 
+double ComparedRuns::valueOf(const RunFacts& facts) const {
+    return m_fact == "epoch_s" ? facts.wholeEpochSeconds() : facts.fact(m_fact).value;
+}
+
 void ComparedRuns::add(const Scenario& scenario, const RunFacts& facts, bool real) {
     const QString label = controlWords(scenario, m_controls);
     auto& columns = m_picture.columns;
     const std::size_t own = m_runs.size(); // of the lesson
     if (columns.size() == own || columns.back().label != label)
         columns.push_back({.label = label, .scenario = scenario});
-    const double value = facts.fact(m_fact).value;
+    const double value = valueOf(facts);
     (real ? columns.back().result : columns.back().known) = value;
     if (columns.size() > own + mostTries)
         columns.erase(columns.begin() + std::ptrdiff_t(own));
@@ -147,7 +151,7 @@ QString controlWords(const Scenario& scenario, const std::vector<std::string>& p
         else if (path == runTabControl && isEager(scenario.architecture.kind)
             && hasRunTabSettings(scenario))
             words += QCoreApplication::translate("Lesson", "Run tab");
-        else if (path == "cluster.stragglers")
+        else if (path == "cluster.stragglers" || path == "architecture.quorum")
             words += settingText(path, scenario, NameStyle::Brief);
         else if (const ScenarioField* field = scenarioField(QString::fromStdString(path)))
             words += field->valueText(scenario);

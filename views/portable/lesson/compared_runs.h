@@ -23,8 +23,8 @@ public:
     const AnswerPicture& picture() const { return m_picture; }
     /// The bar that the answer to this question is about; none: it is about something else.
     std::optional<std::size_t> asked(const LessonQuestion& question) const;
-    /// What is compared: "epoch_s".
-    const std::string& fact() const { return m_fact; }
+    /// The height of a try's bar. An epoch covers all samples, as in the headline.
+    double valueOf(const RunFacts& facts) const;
     /// The variation and its baseline, as the lesson states them.
     const std::optional<LessonPair>& pair() const { return m_pair; }
     /// Paths of the settings that are open, and perhaps runTabControl.

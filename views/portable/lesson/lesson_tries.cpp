@@ -118,7 +118,7 @@ Json tryOf(const std::vector<std::vector<Choice>>& choices, std::size_t number,
         if (pair)
             pair = triedPair(
                 *pair, settings.controls(), scenario, tried.facts, lesson.simulatedFacts());
-        return Json::array({tried.number, tried.facts.fact(settings.fact()).value,
+        return Json::array({tried.number, settings.valueOf(tried.facts),
             controlWords(scenario, settings.controls()).toStdString(), runs.pairJson(pair)});
     } catch (const ScenarioError& error) {
         return faultText(error.faults().front()).toStdString();
