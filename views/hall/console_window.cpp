@@ -222,6 +222,8 @@ void ConsoleWindow::makeCards() {
     policy.setRetainSizeWhenHidden(true); // the preview keeps its size
     m_openPair->setSizePolicy(policy);
     connect(m_openPair, &QPushButton::clicked, this, [this] {
+        setFocus(); // after the return, Space must not click it again
+        m_lecture.setBlack(false);
         if (const LessonPair* pair = m_lecture.pair())
             emit pairRequested(ComparedSetup(pair->setup));
     });

@@ -133,12 +133,10 @@ ConsoleWindow* Lessons::makeConsole() {
         [this](int heights) { m_bench.settings.setLastRow(heights); });
     connect(console, &ConsoleWindow::closed, this,
         [this, console] { showPage(m_list).select(console->lecture().source()); });
-    connect(
-        console, &ConsoleWindow::pairRequested, this, [this, console](const ComparedSetup& setup) {
-            if (console->hall().isVisible()) // the audience follows to the Run tab
-                emit presentationRequested();
-            runPair(setup);
-        });
+    connect(console, &ConsoleWindow::pairRequested, this, [this](const ComparedSetup& setup) {
+        emit presentationRequested();
+        runPair(setup);
+    });
     return console;
 }
 

@@ -169,7 +169,7 @@ void MainWindow::makeParts() {
     auto* lessons = new Lessons(m_bench);
     connect(lessons, &Lessons::consoleChanged, presentation, &Presentation::setConsole);
     connect(lessons, &Lessons::presentationRequested, presentation,
-        [presentation] { presentation->set(true); });
+        &Presentation::presentUntilConsoleReturns);
     new HelpMenu(m_bench, edit);
     m_bench.preloader.addPage(m_setup);
     m_bench.menus.file->addSeparator();

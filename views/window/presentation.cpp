@@ -153,9 +153,22 @@ void Presentation::setConsole(ConsoleWindow* visible) {
     m_console = visible;
     m_saver.setActive(m_on || visible);
     m_display->setOn(m_on && !visible);
-    if (m_on && visible && screenBeside(*m_bench.window))
+    if (m_on && visible && !m_leftConsole && screenBeside(*m_bench.window))
         visible->showHall();
     fitContents();
+    if (visible && m_leftConsole) {
+        const ConsoleState state = *m_leftConsole;
+        m_leftConsole.reset();
+        set(state.wasPresenting);
+        if (state.hadAudienceScreen)
+            visible->showHall();
+    }
+}
+
+void Presentation::presentUntilConsoleReturns() {
+    const ConsoleState state{m_on, m_console && m_console->hall().isVisible()};
+    set(true);
+    m_leftConsole = state;
 }
 
 void Presentation::applyWindowState() {

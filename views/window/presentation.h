@@ -7,6 +7,8 @@
 
 #include <QObject>
 
+#include <optional>
+
 class QPushButton;
 
 namespace ringside {
@@ -28,6 +30,8 @@ public:
     bool isOn() const { return m_on; }
     /// A visible presenter console has the answers, so its audience screen replaces the mirror.
     void setConsole(ConsoleWindow* visible);
+    /// For leaving the visible console. Its return restores this mode and its audience screen.
+    void presentUntilConsoleReturns();
 
 protected:
     bool eventFilter(QObject* watched, QEvent* event) override;
@@ -50,6 +54,10 @@ private:
     WindowMirror m_mirror;
     AudienceScreen* m_display;
     ConsoleWindow* m_console = nullptr;
+    struct ConsoleState {
+        bool wasPresenting, hadAudienceScreen;
+    };
+    std::optional<ConsoleState> m_leftConsole;
     bool m_on = false;
     bool m_showsRun = false; ///< on, and the Run tab is current
 };

@@ -6,6 +6,7 @@
 #include "tests/views/lesson/answer_by_keys.h"
 #include "views/lesson/lesson_controls.h"
 #include "views/lesson/pair_bar.h"
+#include "views/portable/words/number_text.h"
 #include "views/widgets/headline.h"
 #include "views/window/lessons.h"
 #include "views/window/main_window.h"
@@ -171,9 +172,23 @@ private slots:
         box->selectAll();
         QTest::keyClicks(box, typed);
         emit box->editingFinished();
-        QTRY_VERIFY(headline() != before);
+        QTRY_VERIFY(headline() != before && headline() != "Simulating …");
         QVERIFY2(labelWith(error), qPrintable(headline()));
         QVERIFY(!bar()->isVisible());
+    }
+
+    /// With 128 workers, the only step of an epoch has 3,200 of the 5,000 samples.
+    void aTryHasOneEpochTime() {
+        open(2);
+        turnTo(LessonStep::Flip);
+        emit m_lesson->findChild<LessonControls*>()->edited(withSetting(
+            ComparedRuns(*m_lesson->lesson(), Act::Flip).scenario(), "cluster.workers=128"));
+        QVERIFY(!headline().contains("per epoch")
+            && !bar()->findChild<QPushButton*>("openPair")->isEnabled());
+        QTRY_VERIFY(headline().contains("per epoch"));
+        const AnswerColumn column = m_lesson->findChild<AnswerChart*>()->picture().columns.back();
+        const QString time = durationText(column.known.value_or(0));
+        QVERIFY2(headline().contains(time + " per epoch"), qPrintable(time + " | " + headline()));
     }
 
     void theClassFollowsThePairToTheRunTabAndBack() {
@@ -205,6 +220,16 @@ private slots:
 
         m_window->tabs().select(Tab::Lessons);
         QVERIFY(console->isVisible() && lecture.place() == place);
+        QVERIFY(!m_window->findChild<Presentation*>()->isOn() && console->hall().isVisible());
+
+        console->end(); // with one display, the button is covered until then
+        lecture.setBlack(true);
+        button->setFocus();
+        QTest::mouseClick(button, Qt::LeftButton);
+        QVERIFY(m_window->findChild<Presentation*>()->isOn());
+        m_window->tabs().select(Tab::Lessons);
+        QVERIFY(!m_window->findChild<Presentation*>()->isOn() && !console->hall().isVisible());
+        QVERIFY(!lecture.page().black && m_window->focusWidget() != button);
     }
 
     void aWrongPredictionGetsItsFeedback() {
