@@ -15,12 +15,12 @@ namespace {
 using Json = nlohmann::json;
 
 Lesson lessonNamed(const std::string& name) {
-    const LessonSource source = LessonSource::named(name);
-    if (source.isNone())
+    const std::optional<std::size_t> number = builtInLessonNumber(name);
+    if (!number)
         throw Error(PlaygroundText::tr("There is no lesson named %1.")
                         .arg(QString::fromStdString(name))
                         .toStdString());
-    return source.read();
+    return readBuiltInLesson(builtInLessons()[*number], lessonLanguage().toStdString());
 }
 
 Json addressOfSetup(const ComparedSetup& setup) {
