@@ -27,7 +27,6 @@
 #include "views/session/measurements.h"
 
 #include <QCoreApplication>
-#include <QLocale>
 
 #include <algorithm>
 #include <array>

@@ -6,6 +6,7 @@
 #include "engine/scenario/architectures.h"
 #include "engine/scenario/equivalence.h"
 #include "engine/scenario/sample_count.h"
+#include "engine/scenario/transformer/transformer.h"
 #include "engine/scenario/transformer/transformer_memory.h"
 #include "engine/scenario/workload.h"
 #include "engine/simulated/simulate.h"
@@ -239,16 +240,14 @@ QString memoryPriceText(const Scenario& baseline, const Scenario& current) {
     const double own = peakWorkerMemory(current).total(),
                  other = peakWorkerMemory(baseline).total();
     const bool isTransformer = supports(current, Capability::GpuCosts);
-    const auto gathersLayers = [](const Scenario& one) {
-        return shardsState(one.architecture.kind) && one.architecture.zeroStage == 3;
-    };
+    const bool gathersLayers = zeroStageOf(current) == 3 || zeroStageOf(baseline) == 3;
     QStringList sentences;
     if (std::abs(own / other - 1) > notableChange)
         sentences << (isTransformer
                 ? PriceText::tr("Peak memory per GPU: %1 against %2, with fused kernels.")
                 : current.cluster.gradientBytes
                 ? PriceText::tr("Model state per worker: %1 against %2.")
-                : gathersLayers(current) || gathersLayers(baseline)
+                : gathersLayers
                 ? PriceText::tr("Memory per worker: %1 against %2, without gathered layers and "
                                 "other temporary buffers.")
                 : PriceText::tr("Memory per worker: %1 against %2, without temporary buffers."))
