@@ -235,8 +235,8 @@ class GuiActions : public QObject {
         if (!facts || !form)
             return;
         auto* charts = form->findChild<QComboBox*>();
-        charts->setCurrentIndex(charts->findText("Timeline"));
-        if (charts->currentIndex() >= 0)
+        charts->setCurrentText("Timeline");
+        if (charts->currentText() == "Timeline")
             expectAll("exported timeline", form->findChild<QPlainTextEdit*>()->toPlainText(),
                 expectedInCaption(*facts));
     }

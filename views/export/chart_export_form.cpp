@@ -61,6 +61,11 @@ ChartExportForm::ChartExportForm(
     showChart();
 }
 
+void ChartExportForm::addChart(const ExportableChart& chart) {
+    m_charts.push_back(chart);
+    m_chart->addItem(chart.figure.title);
+}
+
 void ChartExportForm::makeStepRows(QFormLayout* form) {
     m_form = form;
     m_firstStep = new QSpinBox(this);

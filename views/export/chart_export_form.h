@@ -38,6 +38,9 @@ public:
     ChartExportForm(
         WritingBox& box, std::vector<ExportableChart> charts, const FigureStyle& initial);
 
+    /// Appends a chart to the list. The selection and the options stay.
+    void addChart(const ExportableChart& chart);
+
     void choosePath() override;
     void write(const QString& path) override;
 

@@ -147,6 +147,22 @@ void Exports::collectPanels() {
         std::swap(m_offered.front(), m_offered.back());
 }
 
+/// Some charts exist only once a run has finished or has been read completely.
+void Exports::addNewCharts() {
+    std::vector<ExportableChart> before = std::exchange(m_offered, {});
+    collectCharts();
+    auto* form = m_dialog->findChild<ChartExportForm*>();
+    for (const ExportableChart& chart : std::exchange(m_offered, std::move(before))) {
+        const auto isSame
+            = [&chart](const auto& other) { return other.figure.title == chart.figure.title; };
+        if (std::ranges::any_of(m_offered, isSame))
+            continue;
+        m_offered.push_back(chart);
+        if (form)
+            form->addChart(chart);
+    }
+}
+
 /// Non-modal, so that the playback position can be moved between bookmarks.
 void Exports::showDialog(ExportKind kind) {
     if (!m_dialog || m_dialog->isHidden()) {
@@ -184,6 +200,8 @@ void Exports::followDisplay() {
     if (otherRuns) {
         collectCharts();
         m_dialog->discard({ExportKind::Chart, ExportKind::Video, ExportKind::Slides});
+    } else {
+        addNewCharts();
     }
     m_dialog->discard({ExportKind::Data, ExportKind::Page});
     if (m_dialog->isVisible())

@@ -40,6 +40,14 @@ class TestExportDialog : public QObject {
         QFile file(m_folder.filePath(name));
         return file.open(QIODevice::ReadOnly) ? file.readAll() : QByteArray();
     }
+    /// Returns false if the dialog does not offer that chart.
+    bool selectChart(const QString& title) const {
+        auto* charts = dialog()->form() ? dialog()->form()->findChild<QComboBox*>() : nullptr;
+        if (!charts || charts->findText(title) < 0)
+            return false;
+        charts->setCurrentText(title);
+        return true;
+    }
     QString save(const QString& name) {
         QSignalSpy written(dialog()->findChild<WritingBox*>(), &WritingBox::written);
         dialog()->form()->write(m_folder.filePath(name));
@@ -156,13 +164,37 @@ private slots:
         m_window.part<CompareTab>().compare(first, second);
         auto* page = m_window.findChild<ComparePage*>();
         QVERIFY(m_window.tabs().clickPrimaryButton()); // F5 does not fall through to the Run tab
-        QTRY_VERIFY(page->displayed().at(0).timelineSteps && page->displayed().at(1).hasSteps());
+        QTRY_VERIFY(
+            page->displayed().at(0).file == first && page->displayed().at(1).file == second);
         open(ExportKind::Data)->write(m_folder.filePath("table.csv"));
         QVERIFY(contents("table.csv").contains("round_s"));
-        auto* charts = open(ExportKind::Chart)->findChild<QComboBox*>();
-        charts->setCurrentIndex(charts->findText("Timelines"));
+        open(ExportKind::Chart);
+        QVERIFY(selectChart("Timelines"));
         dialog()->form()->write(m_folder.filePath("timelines.svg"));
         QVERIFY(contents("timelines.svg").contains("compare-timelines"));
+    }
+
+    /// A run's steps are read before its messages, which the timeline needs.
+    void offersChartsOnceTheRunsAreRead() {
+        const QString first = m_folder.filePath("c.ringside"),
+                      second = m_folder.filePath("d.ringside");
+        for (const QString& run : {first, second})
+            record(smallScenario(ArchitectureKind::Ring, 4, false, 200), run);
+        m_window.part<CompareTab>().compare(first, second);
+        const auto* page = m_window.findChild<ComparePage*>();
+        const auto hasSteps = [page](std::size_t lane, const QString& path) {
+            const DisplayedRun run = page->displayed().at(lane);
+            return run.recordPath == path && run.hasSteps();
+        };
+        for (const QDeadlineTimer limit(hangTimeoutMs);
+             !(hasSteps(0, first) && hasSteps(1, second)) && !limit.hasExpired();)
+            QCoreApplication::processEvents(); // without the pauses of QTRY_VERIFY
+        const QPointer<ExportForm> early = open(ExportKind::Chart);
+        const bool hadForm = early;
+        QTRY_VERIFY(selectChart("Timelines"));
+        QCOMPARE(bool(early), hadForm); // what the user has typed there is kept
+        dialog()->form()->write(m_folder.filePath("late.svg"));
+        QVERIFY(contents("late.svg").contains("compare-timelines"));
     }
 
     /// The Run tab has a third run, which must not appear.
@@ -209,8 +241,7 @@ private slots:
 
     void notesDoNotShrinkThePlot() {
         ExportForm* form = open(ExportKind::Chart);
-        auto* charts = form->findChild<QComboBox*>();
-        charts->setCurrentIndex(charts->findText("Timeline"));
+        QVERIFY(selectChart("Timeline"));
         const auto savedHeight = [&] {
             form->write(m_folder.filePath("timeline.png"));
             const QImage image(m_folder.filePath("timeline.png"));
