@@ -78,6 +78,11 @@ private slots:
         QCOMPARE(price.text(), "");
         priceChoice(price, ring, ring.withArchitecture(Kind::Sharded));
         QVERIFY2(price.text().startsWith("Memory per worker"), qPrintable(price.text()));
+        for (const char* stage : {"zero_stage=2", "zero_stage=3"}) {
+            const ScenarioRequest staged = ringOfEight({stage});
+            priceChoice(price, staged, staged.withArchitecture(Kind::Sharded));
+            QCOMPARE(price.text().contains("gathered layers"), QByteArray(stage).endsWith('3'));
+        }
         const ScenarioRequest first = ringOfEight({"zero_stage=1"});
         priceChoice(price, first, first.withArchitecture(Kind::Sharded));
         QCOMPARE(price.text(), "ZeRO stage 1 saves nothing without optimizer state.");
