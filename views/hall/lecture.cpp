@@ -33,18 +33,9 @@ Lecture::Lecture(const SessionPaths& paths, QObject* parent)
     connect(&m_controller, &LessonController::placeChanged, this, &Lecture::enter);
     connect(&m_controller, &LessonController::runStarted, this, &Lecture::changed);
     connect(&m_controller, &LessonController::replayProgressed, this, &Lecture::changed);
-    const auto showTry = [this](const QString& error) {
-        m_tryError = error;
-        m_isSimulating = false;
-        emit changed();
-    };
-    connect(&m_controller, &LessonController::tryStarted, this, [this] {
-        m_tryError.clear();
-        m_isSimulating = true;
-        emit changed();
-    });
-    connect(&m_controller, &LessonController::tryFinished, this, [showTry] { showTry({}); });
-    connect(&m_controller, &LessonController::trySimulationFailed, this, showTry);
+    connect(&m_controller, &LessonController::tryStarted, this, &Lecture::changed);
+    connect(&m_controller, &LessonController::tryFinished, this, &Lecture::changed);
+    connect(&m_controller, &LessonController::trySimulationFailed, this, &Lecture::changed);
 }
 
 Lecture::~Lecture() = default;
@@ -116,8 +107,6 @@ void Lecture::goBack() {
 /// What a state needs before it can be seen.
 void Lecture::enter() {
     ++m_visit;
-    m_isSimulating = false;
-    m_tryError.clear();
     m_panels->pointAt({}, {});
     const Act act = place().act();
     if (place().looks()) {

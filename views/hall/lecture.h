@@ -77,13 +77,10 @@ public:
     /// What may be changed now, so that the hall can call out values.
     const ComparedRuns* compared() const { return m_controller.compared(); }
     /// The comparison of this page or its latest try; null if there is none.
-    const LessonPair* pair() const {
-        const std::optional<LessonPair>& latest = m_controller.pair();
-        return latest && m_tryError.isEmpty() && !m_isSimulating ? &*latest : nullptr;
-    }
+    const LessonPair* pair() const { return m_controller.pair(); }
     void tryScenario(const Scenario& scenario) { m_controller.simulateTry(scenario); }
     /// Why the latest try has no result; empty if it has one.
-    const QString& tryError() const { return m_tryError; }
+    const QString& tryError() const { return m_controller.tryError(); }
     /// Changes whenever a page is entered, which resets compared().
     int visit() const { return m_visit; }
     /// Runs that were recorded before class; made when they are first wanted.
@@ -140,10 +137,8 @@ private:
     AnswerColumns m_columns;
     std::vector<TalkAnswer> m_answers, m_lastAnswers; ///< of the question, and of the last one
     QElapsedTimer m_clock;
-    QString m_tryError;
     int m_visit = 0;
     bool m_black = false;
-    bool m_isSimulating = false; ///< a try
 };
 
 } // namespace ringside

@@ -68,7 +68,7 @@ HallPage Lecture::page() const {
     if (place().step() != LessonStep::Compare && !place().looks() && !isStacked) {
         if (pair())
             page.result = unbroken(pair()->answer.headline());
-        else if (m_isSimulating && m_controller.pair())
+        else if (m_controller.isPairPending())
             page.result = tr("Simulating …");
     }
     switch (place().step()) {

@@ -29,8 +29,7 @@ void LessonController::open(const LessonSource& source, const QString& student) 
     m_source = source;
     m_student = student;
     m_lesson.reset();
-    m_compared.reset();
-    m_pair.reset();
+    discardTries();
     m_error.clear();
     m_place = {};
     emit preparing();
@@ -72,7 +71,7 @@ void LessonController::moveTo(const LessonPlace& place) {
         stopRuns();
     const int visit = ++m_visits;
     m_place = place;
-    m_compared.reset();
+    discardTries();
     if (m_place.step() >= LessonStep::Flip) {
         m_compared = std::make_unique<ComparedRuns>(*m_lesson, m_place.act(), m_place.isAnswered());
         m_trySettings = m_compared->scenario();
@@ -200,6 +199,18 @@ void LessonController::collectResult(const QString& record, ResultSource source)
         });
 }
 
+void LessonController::discardTries() {
+    ++*m_tries;
+    m_compared.reset();
+    m_pair.reset();
+    m_isSimulating = false;
+    m_tryError.clear();
+}
+
+const LessonPair* LessonController::pair() const {
+    return m_pair && !m_isSimulating && m_tryError.isEmpty() ? &*m_pair : nullptr;
+}
+
 void LessonController::simulateTry(const Scenario& scenario, bool writeRecord) {
     if (!m_compared)
         return;
@@ -207,6 +218,8 @@ void LessonController::simulateTry(const Scenario& scenario, bool writeRecord) {
         stopRuns();
     m_trySettings = scenario;
     const int number = ++*m_tries;
+    m_isSimulating = true;
+    m_tryError.clear();
     emit tryStarted();
     if (writeRecord && !m_tryFolder)
         m_tryFolder = std::make_shared<QTemporaryDir>();
@@ -226,11 +239,13 @@ void LessonController::simulateTry(const Scenario& scenario, bool writeRecord) {
                     = triedPair(*start, controls, scenario, result.facts, lesson->simulatedFacts());
             return result;
         },
-        [this, scenario, record, number, visit = m_visits](const Try& result) {
-            if (number != *m_tries || visit != m_visits)
+        [this, scenario, record, number](const Try& result) {
+            if (number != *m_tries)
                 return;
-            if (!result.fault.isEmpty()) {
-                emit trySimulationFailed(result.fault);
+            m_isSimulating = false;
+            m_tryError = result.fault;
+            if (!m_tryError.isEmpty()) {
+                emit trySimulationFailed();
                 return;
             }
             m_compared->add(scenario, result.facts, false);
@@ -244,7 +259,8 @@ void LessonController::runTry() {
     if (!m_compared || hasPendingRuns())
         return;
     if (const std::vector<Fault> errors = validate(m_trySettings); !errors.empty()) {
-        emit trySimulationFailed(faultText(errors.front()));
+        m_tryError = faultText(errors.front());
+        emit trySimulationFailed();
         return;
     }
     setState(RunState::Trying);

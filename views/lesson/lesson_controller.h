@@ -82,7 +82,12 @@ public:
     /// The runs and tries of the variation or the transfer question; null before them.
     const ComparedRuns* compared() const { return m_compared.get(); }
     /// The prediction's pair once its result is known, and in the variation that of the latest try.
-    const std::optional<LessonPair>& pair() const { return m_pair; }
+    /// Null while that try is simulated, and if it has failed.
+    const LessonPair* pair() const;
+    /// Whether a try that is being simulated will replace the page's pair.
+    bool isPairPending() const { return m_isSimulating && m_pair; }
+    /// Why the latest try has no result; empty if it has one.
+    const QString& tryError() const { return m_tryError; }
     /// Simulates the user's settings. Only the latest try of the current page counts, and it
     /// stops a run with earlier settings.
     void simulateTry(const Scenario& scenario, bool writeRecord = false);
@@ -101,11 +106,11 @@ signals:
     /// One of the lesson's runs, or its replay, has begun.
     void runStarted(const std::string& run);
     void replayProgressed();
-    /// pair() is out of date until the try finishes or fails.
     void tryStarted();
     /// compared() has a new value. `record` is empty unless simulateTry() wrote one.
     void tryFinished(const QString& record);
-    void trySimulationFailed(const QString& error);
+    /// See tryError().
+    void trySimulationFailed();
     void tryRunFailed(const QString& reason);
 
     void runRequested(const Scenario& scenario, double clusterSeconds, double wallSeconds);
@@ -121,6 +126,7 @@ private:
     void nextRun();
     void useFallback();
     void collectResult(const QString& record, ResultSource source);
+    void discardTries();
     void collectTry(const QString& record);
 
     LessonSource m_source;
@@ -144,6 +150,8 @@ private:
 
     std::unique_ptr<ComparedRuns> m_compared;
     std::optional<LessonPair> m_pair;
+    bool m_isSimulating = false; ///< a try
+    QString m_tryError;
     Scenario m_trySettings, m_runningTry;
     double m_tryClusterSeconds = 10;
     std::shared_ptr<QTemporaryDir> m_tryFolder; ///< shared with the simulations that write to it

@@ -103,23 +103,29 @@ void LessonWindow::connectController() {
     connect(&m_controller, &LessonController::tryStarted, this, [this] {
         if (!place().isAnswered()) // the note is the verdict then
             m_note->clear();
-        m_pair->setPending();
+        showPair();
     });
     connect(&m_controller, &LessonController::tryFinished, this, [this](const QString& record) {
         if (!record.isEmpty())
             m_panels->look(triedPicture(), record);
         showTries();
-        m_pair->setPair(m_controller.pair());
+        showPair();
         speak(m_chart, accessibleText(m_chart->picture()));
     });
-    connect(
-        &m_controller, &LessonController::trySimulationFailed, this, [this](const QString& error) {
-            m_pair->setPair({});
-            showError(error);
-        });
+    connect(&m_controller, &LessonController::trySimulationFailed, this, [this] {
+        showPair();
+        showError(m_controller.tryError());
+    });
     connect(&m_controller, &LessonController::tryRunFailed, this, [this](const QString& reason) {
         showError(tr("The run did not finish. Cause: %1").arg(reason));
     });
+}
+
+void LessonWindow::showPair() {
+    if (m_controller.isPairPending())
+        m_pair->setPending();
+    else
+        m_pair->setPair(m_controller.pair());
 }
 
 void LessonWindow::makeHead() {
@@ -258,7 +264,7 @@ void LessonWindow::showPreparation() {
     showKeys({});
     headline(tr("Preparing the lesson …"));
     hideRight();
-    m_pair->setPair({});
+    showPair();
 }
 
 void LessonWindow::onPrepared() {
@@ -282,7 +288,7 @@ void LessonWindow::showPage() {
     m_title->setText(
         markedIfOptional(source().number, QString::fromStdString(lesson()->lesson().title)));
     m_count->setText(source().words());
-    m_pair->setPair(m_controller.pair());
+    showPair();
     switch (place().step()) {
     case LessonStep::Situation:
         showProgress(0.5);

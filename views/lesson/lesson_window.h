@@ -84,6 +84,7 @@ private:
     void dress();
     void fitColumn();
     void showPage();
+    void showPair();
     void clearPage();
     void showProgress(double share);
     void showKeys(const QString& words);

@@ -28,12 +28,12 @@ QPushButton* PairBar::makeOpenButton() {
     return open;
 }
 
-void PairBar::setPair(const std::optional<LessonPair>& pair) {
+void PairBar::setPair(const LessonPair* pair) {
     m_headline->setAnswer(pair ? pair->answer : SetupAnswer());
     if (pair)
         m_setup = pair->setup;
     m_open->setEnabled(true);
-    setVisible(pair.has_value());
+    setVisible(pair != nullptr);
 }
 
 void PairBar::setPending() {

@@ -21,7 +21,7 @@ public:
     static QPushButton* makeOpenButton();
 
     /// Without a pair, the bar is hidden.
-    void setPair(const std::optional<LessonPair>& pair);
+    void setPair(const LessonPair* pair);
     /// Replaces the result, which belongs to earlier settings, until the next setPair().
     void setPending();
 

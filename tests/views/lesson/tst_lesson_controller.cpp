@@ -161,6 +161,31 @@ private slots:
         settle();
         QVERIFY(finished.size() == 2 && !open.compared());
     }
+
+    /// Leaving the lesson stops its runs, but the page is still there on return.
+    void aTryFinishesAfterTheRunsAreStopped() {
+        OpenLesson open;
+        open.goTo(LessonStep::Flip);
+        const QSignalSpy finished(&open, &LessonController::tryFinished);
+        open.simulateTry(open.compared()->scenario());
+        open.stopRuns();
+        settle();
+        QCOMPARE(finished.size(), 1);
+        QVERIFY(open.pair() && !open.isPairPending());
+    }
+
+    void onlyAFinishedTryHasAPair() {
+        OpenLesson open;
+        open.goTo(LessonStep::Flip);
+        Scenario invalid = open.compared()->scenario();
+        invalid.cluster.workers = 0;
+        open.simulateTry(invalid);
+        QVERIFY(!open.pair() && open.isPairPending());
+        settle();
+        QVERIFY(!open.pair() && !open.isPairPending() && !open.tryError().isEmpty());
+        open.goBack();
+        QVERIFY(open.pair() && open.tryError().isEmpty());
+    }
 };
 
 QTEST_GUILESS_MAIN(LessonControllerTest)
