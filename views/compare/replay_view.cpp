@@ -230,13 +230,15 @@ Figure ReplayView::figureOf(OfferedChart chart) const {
     return figure;
 }
 
-void ReplayView::drawCharts() {
+void ReplayView::drawCharts() const {
     for (std::size_t index = 0; index < m_charts.size() && !m_offered.empty(); ++index)
         m_charts[index]->setFigure(
             figureOf(m_offered[std::size_t(m_choices[index]->currentIndex())]));
 }
 
 std::vector<Figure> ReplayView::figures() const {
+    if (m_redraw.isActive()) // the panels are out of date
+        drawCharts();
     std::vector<Figure> all = shownFigures({m_charts[0], m_charts[1]});
     for (const OfferedChart& chart : m_offered)
         if (Figure figure = figureOf(chart);

@@ -49,7 +49,7 @@ private:
     void showTime();
     void alignLanes();
     void updateClock();
-    void drawCharts();
+    void drawCharts() const;
     void offerCharts();
     ChartRuns chartRuns() const;
     Figure figureOf(OfferedChart chart) const;

@@ -30,6 +30,19 @@ constexpr int previewDelayMs = 60;
 constexpr int previewMargin = 12;
 } // namespace
 
+void mergeChart(std::vector<ExportableChart>& charts, ExportableChart chart) {
+    const auto old = std::ranges::find_if(
+        charts, [&chart](const auto& other) { return other.figure.title == chart.figure.title; });
+    if (old == charts.end())
+        return charts.push_back(std::move(chart));
+    if (old->forSteps && chart.forSteps)
+        if (Figure figure = chart.forSteps(old->steps); !figure.isEmpty()) {
+            chart.figure = std::move(figure);
+            chart.steps = old->steps;
+        }
+    *old = std::move(chart);
+}
+
 ChartExportForm::ChartExportForm(
     WritingBox& box, std::vector<ExportableChart> charts, const FigureStyle& initial)
     : ExportForm(box)
@@ -61,9 +74,13 @@ ChartExportForm::ChartExportForm(
     showChart();
 }
 
-void ChartExportForm::addChart(const ExportableChart& chart) {
-    m_charts.push_back(chart);
-    m_chart->addItem(chart.figure.title);
+void ChartExportForm::updateCharts(const std::vector<ExportableChart>& charts) {
+    for (const ExportableChart& chart : charts)
+        mergeChart(m_charts, chart);
+    while (m_chart->count() < std::ssize(m_charts))
+        m_chart->addItem(m_charts[std::size_t(m_chart->count())].figure.title);
+    showSteps();
+    showChart();
 }
 
 void ChartExportForm::makeStepRows(QFormLayout* form) {

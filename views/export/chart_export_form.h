@@ -30,6 +30,9 @@ struct ExportableChart {
     StepRange steps = {}, limits = {};
 };
 
+/// Replaces the chart with the same title, keeping its range of steps, or appends `chart`.
+void mergeChart(std::vector<ExportableChart>& charts, ExportableChart chart);
+
 /// Exports a chart as an image or vector graphic.
 class ChartExportForm : public ExportForm {
     Q_OBJECT
@@ -38,8 +41,8 @@ public:
     ChartExportForm(
         WritingBox& box, std::vector<ExportableChart> charts, const FigureStyle& initial);
 
-    /// Appends a chart to the list. The selection and the options stay.
-    void addChart(const ExportableChart& chart);
+    /// Updates the charts with these titles and appends the others. The user's choices stay.
+    void updateCharts(const std::vector<ExportableChart>& charts);
 
     void choosePath() override;
     void write(const QString& path) override;

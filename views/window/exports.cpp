@@ -147,20 +147,15 @@ void Exports::collectPanels() {
         std::swap(m_offered.front(), m_offered.back());
 }
 
-/// Some charts exist only once a run has finished or has been read completely.
-void Exports::addNewCharts() {
+/// Charts change or appear once a run has finished or has been read completely.
+void Exports::updateCharts() {
     std::vector<ExportableChart> before = std::exchange(m_offered, {});
     collectCharts();
-    auto* form = m_dialog->findChild<ChartExportForm*>();
-    for (const ExportableChart& chart : std::exchange(m_offered, std::move(before))) {
-        const auto isSame
-            = [&chart](const auto& other) { return other.figure.title == chart.figure.title; };
-        if (std::ranges::any_of(m_offered, isSame))
-            continue;
-        m_offered.push_back(chart);
-        if (form)
-            form->addChart(chart);
-    }
+    const std::vector<ExportableChart> current = std::exchange(m_offered, std::move(before));
+    for (const ExportableChart& chart : current)
+        mergeChart(m_offered, chart);
+    if (auto* form = m_dialog->findChild<ChartExportForm*>())
+        form->updateCharts(current);
 }
 
 /// Non-modal, so that the playback position can be moved between bookmarks.
@@ -201,7 +196,7 @@ void Exports::followDisplay() {
         collectCharts();
         m_dialog->discard({ExportKind::Chart, ExportKind::Video, ExportKind::Slides});
     } else {
-        addNewCharts();
+        updateCharts();
     }
     m_dialog->discard({ExportKind::Data, ExportKind::Page});
     if (m_dialog->isVisible())

@@ -26,7 +26,7 @@ private:
     ExportableChart runChart(ChartKind kind, const Figure& figure) const;
     void collectCharts();
     void collectPanels();
-    void addNewCharts();
+    void updateCharts();
     void exportChart(const ExportableChart& chart);
     void showDialog(ExportKind kind);
     void followDisplay();

@@ -18,6 +18,7 @@
 #include <QListWidget>
 #include <QPushButton>
 #include <QSignalSpy>
+#include <QSpinBox>
 #include <QTabBar>
 #include <QTableView>
 #include <QTemporaryDir>
@@ -195,6 +196,30 @@ private slots:
         QCOMPARE(bool(early), hadForm); // what the user has typed there is kept
         dialog()->form()->write(m_folder.filePath("late.svg"));
         QVERIFY(contents("late.svg").contains("compare-timelines"));
+    }
+
+    /// The later steps can then be chosen, and the current choice stays.
+    void updatesChartsWhenTheRunFinishes() {
+        m_window.tabs().select(Tab::Run);
+        Session& session = m_window.session();
+        Scenario endless = smallScenario(ArchitectureKind::Ring, 2, false, 100'000);
+        endless.cluster.gradientBytes.reset();
+        session.setScenario(endless);
+        session.start();
+        const auto steps = [&session] { return session.store().rounds().size(); };
+        QTRY_VERIFY(session.isGrowing() && session.store().scenario().training.steps == 100'000
+            && steps() > 10);
+        QTRY_VERIFY(open(ExportKind::Chart) && selectChart("Timeline"));
+        const auto boxes = dialog()->form()->findChildren<QSpinBox*>();
+        const auto found = std::ranges::find(boxes, "Last step", &QWidget::accessibleName);
+        QVERIFY(found != boxes.end());
+        const QPointer<QSpinBox> lastStep = *found;
+        lastStep->setValue(5);
+        const int limit = lastStep->maximum();
+        QTRY_VERIFY(int(steps()) > limit + 20);
+        session.stop();
+        QTRY_VERIFY(lastStep && lastStep->maximum() > limit + 10);
+        QCOMPARE(lastStep->value(), 5);
     }
 
     /// The Run tab has a third run, which must not appear.
