@@ -3,6 +3,7 @@
 
 #include "engine/scenario/schema/scenario_json.h"
 #include "engine/simulated/simulate.h"
+#include "tests/support/open_file.h"
 #include "tests/support/paths.h"
 #include "views/compare/compare_page.h"
 #include "views/hall/console_window.h"
@@ -135,7 +136,7 @@ void WindowTour::look(QWidget& widget, const QString& name) {
 }
 
 void WindowTour::open(const QString& run) {
-    m_window.session().open(m_folder.filePath(QStringLiteral("runs/%1.ringside").arg(run)));
+    openAndWait(m_window.session(), m_folder.filePath(QStringLiteral("runs/%1.ringside").arg(run)));
     settle(2);
 }
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The controls describe the run on screen, whenever and however the user changes them.
 #include "engine/scenario/schema/scenario_json.h"
+#include "tests/support/open_file.h"
 #include "tests/support/paths.h"
 #include "views/playback/playback_bar.h"
 #include "views/setup/setup_bar.h"
@@ -183,9 +184,7 @@ private slots:
         QVERIFY(!liveButton()->isChecked() && !liveButton()->isEnabled());
         const QString file = session().recordPath();
         setup().begin(ScenarioRequest(scenarioFromJson(builtInScenarios().front().text)));
-        QSignalSpy read(&session(), &Session::fileRead);
-        session().open(file);
-        QVERIFY(read.wait(60000));
+        openAndWait(session(), file);
         QVERIFY(describesTheRun());
         choose("Stragglers", "no stragglers"); // an opened run is only a starting point
         QCOMPARE(session().state(), SessionState::Idle);

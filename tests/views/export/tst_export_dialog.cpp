@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/export/export_data.h"
+#include "tests/support/open_file.h"
 #include "tests/support/paths.h"
 #include "tests/support/waiting.h"
 #include "tests/views/session/recorded_run.h"
@@ -113,7 +114,7 @@ private slots:
     void exportsARun() {
         const QString run = m_folder.filePath("run.ringside");
         record(smallScenario(ArchitectureKind::Ring, 4, false, 12), run);
-        m_window.session().open(run);
+        openAndWait(m_window.session(), run);
         QTRY_VERIFY(open(ExportKind::Page) && open(ExportKind::Chart));
         dialog()->form()->write(m_folder.filePath("figure.svg"));
         QString error;
@@ -149,7 +150,7 @@ private slots:
         qputenv("PATH", m_folder.path().toUtf8());
         const QString run = m_folder.filePath("video.ringside");
         record(smallScenario(ArchitectureKind::Ring, 2, false, 4), run);
-        m_window.session().open(run);
+        openAndWait(m_window.session(), run);
         QTRY_VERIFY(open(ExportKind::Video));
         const auto mentionsFfmpeg = [](const QLabel* label) {
             return label->isVisible() && label->text().contains("ffmpeg is not installed");
@@ -230,8 +231,7 @@ private slots:
         record(smallScenario(ArchitectureKind::Gossip, 4, false, 3), gossip);
         record(smallScenario(ArchitectureKind::Ring, 4, false, 5), ring);
         record(smallScenario(ArchitectureKind::Ps, 4, false, 7), server);
-        m_window.session().open(gossip);
-        QTRY_VERIFY(!m_window.session().isGrowing());
+        openAndWait(m_window.session(), gossip);
         m_window.part<CompareTab>().compare(ring, server);
         const auto* page = m_window.findChild<ComparePage*>();
         QTRY_VERIFY(page->displayed()[0].file == ring && page->displayed()[1].file == server);

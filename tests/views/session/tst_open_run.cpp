@@ -5,6 +5,7 @@
 #include "engine/record/record.h"
 #include "engine/record/recorder.h"
 #include "engine/scenario/schema/scenario_json.h"
+#include "tests/support/open_file.h"
 #include "tests/support/paths.h"
 #include "tests/support/waiting.h"
 #include "tests/views/session/recorded_run.h"
@@ -79,9 +80,7 @@ private slots:
         });
         connect(&session, &Session::rowsAhead, this, [&] { order << "ahead"; });
         connect(&session, &Session::rowsArrived, this, [&] { order << "rows"; });
-        session.open(m_path);
-        QVERIFY(QTest::qWaitFor(
-            [&] { return session.store().newestRound().has_value(); }, hangTimeoutMs));
+        openAndWait(session, m_path);
         QCOMPARE(newest, Step(119));
         order.removeDuplicates();
         QCOMPARE(order, (QStringList{"ahead", "newest", "rows"}));
@@ -97,9 +96,7 @@ private slots:
         RoundSlicePointer newest;
         connect(&session, &Session::newestRoundRead, this,
             [&](const RoundSlicePointer& slice) { newest = slice; });
-        session.open(path);
-        QVERIFY(QTest::qWaitFor(
-            [&] { return session.store().newestRound().has_value(); }, hangTimeoutMs));
+        openAndWait(session, path);
         QCOMPARE(session.store().rounds().back().step, Step(11));
         QCOMPARE(session.store().newestRound(), std::optional<Step>(10));
         QVERIFY(newest && newest->round.step == 10);

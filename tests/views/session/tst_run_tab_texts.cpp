@@ -5,6 +5,7 @@
 #include "engine/results/result.h"
 #include "engine/results/run_metrics.h"
 #include "engine/scenario/schema/scenario_json.h"
+#include "tests/support/open_file.h"
 #include "tests/support/spoken.h"
 #include "tests/support/waiting.h"
 #include "tests/views/session/recorded_run.h"
@@ -70,10 +71,10 @@ struct RunTab {
     }
     bool show(const Scenario& scenario) {
         record(scenario, folder.filePath("run.ringside"));
-        session.open(folder.filePath("run.ringside"));
+        openAndWait(session, folder.filePath("run.ringside"));
         const bool complete = QTest::qWaitFor(
             [this] {
-                return store.end() && !store.isAhead() && results.totals()
+                return store.end() && results.totals()
                     && results.totals()->elapsed >= store.end()->cluster
                     && !results.isAnswerPending();
             },

@@ -4,6 +4,7 @@
 #include "engine/library/library_catalogue.h"
 #include "engine/scenario/sample_count.h"
 #include "engine/scenario/schema/scenario_json.h"
+#include "tests/support/open_file.h"
 #include "tests/support/paths.h"
 #include "tests/support/waiting.h"
 #include "views/session/measurements.h"
@@ -72,8 +73,8 @@ private slots:
         QVERIFY(QFile::exists(record));
         Session session(paths());
         QSignalSpy opened(&session, &Session::fileOpened);
-        session.open(record);
-        QVERIFY(QTest::qWaitFor([&] { return session.store().end().has_value(); }, hangTimeoutMs));
+        openAndWait(session, record);
+        QVERIFY(session.store().end());
         QCOMPARE(opened.count(), 1);
         QCOMPARE(session.store().rounds().size(), std::size_t(100));
         QCOMPARE(session.scenario().training.epochs, 2);

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The animation, the timeline and the contribution matrix show the same step, at any size.
+#include "tests/support/open_file.h"
 #include "tests/support/word_meter.h"
 #include "tests/views/session/recorded_run.h"
 #include "views/contributions/contribution_view.h"
@@ -26,10 +27,8 @@ struct Panels {
             view->show();
         }
         record(smallScenario(kind, 8, true, 60), folder.filePath("run.ringside"));
-        QObject::connect(&session, &Session::rowsArrived, &session,
-            [this](const RunBatch& batch) { loaded = !batch.more; });
-        session.open(folder.filePath("run.ringside"));
-        QTRY_VERIFY(loaded && timeline.axis().rounds() == 60 && player.hasSlice());
+        openAndWait(session, folder.filePath("run.ringside"));
+        QTRY_VERIFY(timeline.axis().rounds() == 60 && player.hasSlice());
         navigator.followLatest();
     }
 
@@ -47,7 +46,6 @@ struct Panels {
         QVERIFY(matrix.layoutOfCells().plot.contains(matrix.pointOf({0, step})));
     }
 
-    bool loaded = false;
     QTemporaryDir folder;
     Session session{SessionPaths{"no-such-program", folder.path()}};
     LensPlayer player;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Alt and a letter do one thing in each window, dialog and menu, in every language.
 #include "tests/support/layout_passes.h"
+#include "tests/support/open_file.h"
 #include "tests/support/window_texts.h"
 #include "tests/views/session/recorded_run.h"
 #include "views/library/marks_dialog.h"
@@ -133,8 +134,8 @@ private slots:
         main.show();
         const QString run = m_folder.filePath(language + ".ringside");
         record(smallScenario(ArchitectureKind::Ring, 4, true, 12), run);
-        main.session().open(run);
-        QTRY_VERIFY(main.bench().player->hasSlice() && main.session().store().end());
+        openAndWait(main.session(), run);
+        QVERIFY(main.bench().player->hasSlice());
         QStringList clashes;
         visitEverything(main, [&] {
             for (const QWidget* window : QApplication::topLevelWidgets())

@@ -4,6 +4,7 @@
 #include "engine/record/recorder.h"
 #include "engine/scenario/schema/scenario_json.h"
 #include "tests/support/layout_passes.h"
+#include "tests/support/open_file.h"
 #include "tests/support/tier.h"
 #include "tests/support/waiting.h"
 #include "tests/views/widgets/bait.h"
@@ -94,11 +95,9 @@ private slots:
         MainWindow window({QStringLiteral("none"), runs}, m_folder.filePath("foreign.ini"));
         window.resize(1280, 800);
         window.show();
-        QSignalSpy opened(&window.session(), &Session::fileOpened);
-        window.session().open(file);
-        QVERIFY(opened.wait(hangTimeoutMs));
-        QTRY_COMPARE(window.session().store().rounds().size(), std::size_t(50));
-        QTRY_VERIFY(window.session().store().end());
+        openAndWait(window.session(), file);
+        QCOMPARE(window.session().store().rounds().size(), std::size_t(50));
+        QVERIFY(window.session().store().end());
         window.part<CompareTab>().page().showSavedRuns({file, file});
         window.part<RunExplanation>().explainRun();
         window.bench().say({m_bait.markup(), true});

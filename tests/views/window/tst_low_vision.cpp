@@ -3,6 +3,7 @@
 #include "engine/scenario/schema/scenario_json.h"
 #include "engine/simulated/simulate.h"
 #include "tests/support/layout_passes.h"
+#include "tests/support/open_file.h"
 #include "tests/support/window_tour.h"
 #include "views/charts/chart_column.h"
 #include "views/charts/waiting_strip.h"
@@ -52,7 +53,7 @@ class LowVisionTest : public QObject {
         m_window->resize(size);
         m_window->show();
         QVERIFY(QTest::qWaitForWindowActive(m_window.get()));
-        m_window->session().open(m_folder.filePath("eager.ringside"));
+        openAndWait(m_window->session(), m_folder.filePath("eager.ringside"));
         QTRY_VERIFY(!find<WaitingStrip>()->cells().empty());
         m_window->bench().player->setShown(false); // stops the animation
     }

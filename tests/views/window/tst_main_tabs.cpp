@@ -3,6 +3,7 @@
 #include "engine/scenario/schema/scenario_json.h"
 #include "engine/simulated/simulate.h"
 #include "tests/support/layout_passes.h"
+#include "tests/support/open_file.h"
 #include "tests/support/window_tour.h"
 #include "tests/support/word_meter.h"
 #include "views/charts/chart_column.h"
@@ -51,7 +52,7 @@ class MainTabsTest : public QObject {
     }
     void openEagerRun() {
         start();
-        m_window->session().open(m_folder.filePath("eager.ringside"));
+        openAndWait(m_window->session(), m_folder.filePath("eager.ringside"));
         QTRY_COMPARE(find<WaitingStrip>()->cells().size(), 8U);
     }
     template <typename Widget>
@@ -106,7 +107,7 @@ private slots:
             withSetting(scenarioFromJson(builtInScenarios().front().text), "training.epochs=1"),
             {.recordPath = file.toStdString()});
         m_window->resize(960, 698);
-        m_window->session().open(file);
+        openAndWait(m_window->session(), file);
         QTRY_VERIFY(chart(ChartKind::Tried) && fullyVisible(chart(ChartKind::Tried)));
         QVERIFY(!chart(ChartKind::Accuracy)->isVisible());
         auto* tabs = find<ChartColumn>()->findChild<QTabBar*>();
@@ -147,13 +148,13 @@ private slots:
                     withSetting(scenario, "training.steps=2"), {.recordPath = file.toStdString()});
         start();
         const QStringList chosen = find<ChartColumn>()->openCharts();
-        m_window->session().open(file);
+        openAndWait(m_window->session(), file);
         QTRY_VERIFY(chart(ChartKind(added)) && !chart(ChartKind(added))->figure().isEmpty());
         QVERIFY(chart(ChartKind(added))->isVisible());
         QTRY_COMPARE(
             find<ChartColumn>()->findChild<QScrollArea*>()->verticalScrollBar()->maximum(), 0);
         QCOMPARE(find<ChartColumn>()->openCharts(), chosen);
-        m_window->session().open(m_folder.filePath("eager.ringside"));
+        openAndWait(m_window->session(), m_folder.filePath("eager.ringside"));
         QTRY_VERIFY(chart(ChartKind::Accuracy) && !chart(ChartKind::Loss));
     }
 
@@ -295,7 +296,7 @@ private slots:
             QTest::keyClick(m_window.get(), key, Qt::ControlModifier | Qt::ShiftModifier);
             QCOMPARE(m_window->tabs().current(), tab);
         }
-        m_window->session().open(m_folder.filePath("eager.ringside"));
+        openAndWait(m_window->session(), m_folder.filePath("eager.ringside"));
         QTRY_COMPARE(m_window->tabs().current(), Tab::Run);
     }
 

@@ -6,6 +6,7 @@
 #include "tests/support/cut_texts.h"
 #include "tests/support/layout_passes.h"
 #include "tests/support/numbers.h"
+#include "tests/support/open_file.h"
 #include "tests/support/window_tour.h"
 #include "tests/support/word_meter.h"
 #include "tests/views/session/recorded_run.h"
@@ -47,9 +48,9 @@ class ProjectorTest : public QObject {
         return path;
     }
     void open(ArchitectureKind kind) {
-        m_window->session().open(runOf(kind));
-        QTRY_VERIFY(m_window->session().scenario().architecture.kind == kind
-            && m_window->session().store().end() && m_window->bench().player->hasSlice());
+        openAndWait(m_window->session(), runOf(kind));
+        QVERIFY(m_window->session().scenario().architecture.kind == kind);
+        QVERIFY(m_window->bench().player->hasSlice());
     }
     /// Why the current page does not fit; empty if it does.
     QString overflow(const QSize& screen) const {
