@@ -89,6 +89,7 @@ ChartColumn::ChartColumn(RunResults& results, QWidget* parent)
     connect(&m_timer, &QTimer::timeout, this, &ChartColumn::drawNext);
     connect(&results, &RunResults::outdated, this, &ChartColumn::invalidate);
     connect(&m_scaling, &ScalingChart::changed, this, [this] { wanted({ChartKind::Throughput}); });
+    connect(&m_scaling, &ScalingChart::changed, this, &ChartColumn::dataChanged);
     connect(&results, &RunResults::changed, this, &ChartColumn::onResultsChanged);
     connect(&m_session, &Session::runReplaced, this, &ChartColumn::arrange);
     connect(&m_session, &Session::scenarioChanged, this, &ChartColumn::arrange);
@@ -287,6 +288,8 @@ void ChartColumn::invalidate(int triggers) {
     for (const ChartInfo& info : allCharts())
         if ((info.triggers & triggers) != 0)
             wanted({info.kind});
+    if ((triggers & ~(OnStep | OnPhase)) != 0)
+        emit dataChanged();
 }
 
 void ChartColumn::wanted(std::initializer_list<ChartKind> kinds) {

@@ -68,6 +68,8 @@ public:
 
 signals:
     void openChartsChanged();
+    /// Charts may have new data. Not emitted when the animation only moves to another step.
+    void dataChanged();
     void modelTestWanted();
     /// Somebody wants this chart as a file.
     void exportWanted(ringside::ChartKind kind, const ringside::Figure& figure);

@@ -75,12 +75,16 @@ ChartExportForm::ChartExportForm(
 }
 
 void ChartExportForm::updateCharts(const std::vector<ExportableChart>& charts) {
+    const Figure before = chart().figure;
     for (const ExportableChart& chart : charts)
         mergeChart(m_charts, chart);
     while (m_chart->count() < std::ssize(m_charts))
         m_chart->addItem(m_charts[std::size_t(m_chart->count())].figure.title);
     showSteps();
-    showChart();
+    if (withCaption(chart().figure) == before) // the message of the last save still applies
+        m_charts[std::size_t(m_chart->currentIndex())].figure = before;
+    else
+        showChart();
 }
 
 void ChartExportForm::makeStepRows(QFormLayout* form) {

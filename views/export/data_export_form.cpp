@@ -24,6 +24,7 @@
 #include <QTemporaryDir>
 #include <QVBoxLayout>
 
+#include <algorithm>
 #include <csignal>
 
 namespace ringside {
@@ -128,12 +129,9 @@ DataExportForm::DataExportForm(WritingBox& box, std::vector<ExportItem> items,
     , m_list(new QListWidget(this))
     , m_table(new QTableView(this))
     , m_model(new FigureTableModel(this)) {
-    for (const ExportableChart& chart : charts)
-        m_items.push_back({tr("Chart: %1").arg(chart.figure.title), "chart", {"CSV (*.csv)"},
-            [figure = chart.figure](const QString& path) { return saveFigure(figure, {}, path); },
-            figureTable(chart.figure)});
     for (const ExportItem& item : m_items)
         m_list->addItem(item.title);
+    updateCharts(charts);
     const QList<std::pair<QString, QString>> runItems{{"epochs", tr("Epochs")},
         {"rounds", tr("Steps")}, {"nodes", tr("Totals per node")}, {"waits", tr("Wait intervals")},
         {"blame", tr("Who waited for whom")}, {"changes", tr("Faults and live changes")},
@@ -160,6 +158,25 @@ DataExportForm::DataExportForm(WritingBox& box, std::vector<ExportItem> items,
     connect(m_run, &QComboBox::currentIndexChanged, this, &DataExportForm::updatePreview);
     connect(m_list, &QListWidget::currentRowChanged, this, &DataExportForm::updatePreview);
     m_list->setCurrentRow(0);
+}
+
+void DataExportForm::updateCharts(const std::vector<ExportableChart>& charts) {
+    for (const ExportableChart& chart : charts) {
+        ExportItem item{tr("Chart: %1").arg(chart.figure.title), "chart", {"CSV (*.csv)"},
+            [figure = chart.figure](const QString& path) { return saveFigure(figure, {}, path); },
+            figureTable(chart.figure)};
+        const auto old = std::ranges::find(m_items, item.title, &ExportItem::title);
+        const int row = int(old - m_items.begin());
+        if (old == m_items.end()) {
+            m_items.push_back(std::move(item));
+            m_list->insertItem(row, m_items.back().title);
+            continue;
+        }
+        const bool differs = old->table.rows != item.table.rows;
+        *old = std::move(item);
+        if (differs && row == m_list->currentRow())
+            updatePreview();
+    }
 }
 
 QString DataExportForm::selectedId() const {

@@ -22,6 +22,9 @@ public:
         const std::vector<ExportableChart>& charts, const std::vector<DisplayedRun>& runs,
         QString whyNoRuns, QString cli);
 
+    /// Updates the charts with these titles and adds the others. The selection stays.
+    void updateCharts(const std::vector<ExportableChart>& charts);
+
     void choosePath() override;
     void write(const QString& path) override;
 

@@ -58,6 +58,7 @@ Exports::Exports(Workbench& bench, ChartColumn* charts)
         ->setShortcut(Qt::CTRL | Qt::SHIFT | Qt::Key_E);
     connect(charts, &ChartColumn::exportWanted, this,
         [this](ChartKind kind, const Figure& figure) { exportChart(runChart(kind, figure)); });
+    connect(charts, &ChartColumn::dataChanged, this, [this] { m_hasNewData = true; });
 }
 
 void Exports::open(ExportKind kind) {
@@ -93,6 +94,7 @@ ExportableChart Exports::runChart(ChartKind kind, const Figure& figure) const {
 
 void Exports::collectCharts() {
     m_offered.clear();
+    m_hasNewData = false;
     const Tab tab = m_bench.tabs->current();
     for (const ChartInfo& info : tab == Tab::Run ? allCharts() : std::span<const ChartInfo>())
         if (const ChartPanel* panel = m_charts->panel(info.kind))
@@ -147,7 +149,7 @@ void Exports::collectPanels() {
         std::swap(m_offered.front(), m_offered.back());
 }
 
-/// Charts change or appear once a run has finished or has been read completely.
+/// Charts change or appear when a run has finished or has been read, and with later results.
 void Exports::updateCharts() {
     std::vector<ExportableChart> before = std::exchange(m_offered, {});
     collectCharts();
@@ -156,6 +158,8 @@ void Exports::updateCharts() {
         mergeChart(m_offered, chart);
     if (auto* form = m_dialog->findChild<ChartExportForm*>())
         form->updateCharts(current);
+    if (auto* form = m_dialog->findChild<DataExportForm*>())
+        form->updateCharts(m_offered);
 }
 
 /// Non-modal, so that the playback position can be moved between bookmarks.
@@ -190,7 +194,9 @@ void Exports::followDisplay() {
     const bool otherTab = std::exchange(m_tab, m_bench.tabs->current()) != m_bench.tabs->current();
     const bool otherRuns = std::exchange(m_runs, runs) != runs || otherTab;
     const bool otherFiles = std::exchange(m_finishedFiles, finishedFiles) != finishedFiles;
-    if (!m_dialog || !(otherRuns || otherFiles))
+    // A chart that changed with every step of a run could not be edited.
+    const bool otherData = m_hasNewData && m_tab == Tab::Run && !m_bench.session.isGrowing();
+    if (!m_dialog || !(otherRuns || otherFiles || otherData))
         return;
     if (otherRuns) {
         collectCharts();
@@ -198,7 +204,8 @@ void Exports::followDisplay() {
     } else {
         updateCharts();
     }
-    m_dialog->discard({ExportKind::Data, ExportKind::Page});
+    if (otherRuns || otherFiles)
+        m_dialog->discard({ExportKind::Data, ExportKind::Page});
     if (m_dialog->isVisible())
         m_dialog->refresh();
 }

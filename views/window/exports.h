@@ -40,6 +40,7 @@ private:
     Workbench& m_bench;
     ChartColumn* m_charts;
     std::vector<ExportableChart> m_offered; ///< the first one is preselected
+    bool m_hasNewData = false; ///< on the Run tab, since m_offered was collected
     Tab m_tab = Tab::Run;
     QStringList m_runs, m_finishedFiles; ///< that the forms were created for
     QPointer<ExportDialog> m_dialog;

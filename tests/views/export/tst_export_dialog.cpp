@@ -1,5 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/export/export_data.h"
+#include "engine/scenario/adaptation/adaptation.h"
+#include "engine/scenario/schema/scenario_json.h"
 #include "tests/support/open_file.h"
 #include "tests/support/paths.h"
 #include "tests/support/waiting.h"
@@ -221,6 +223,33 @@ private slots:
         session.stop();
         QTRY_VERIFY(lastStep && lastStep->maximum() > limit + 10);
         QCOMPARE(lastStep->value(), 5);
+    }
+
+    /// Results can change after the end of a run: predictions arrive, or the user adds a curve.
+    void followsTheChartsOfAFinishedRun() {
+        const QString run = m_folder.filePath("finished.ringside");
+        Scenario scenario = scenarioFromJson(builtInScenarios().front().text);
+        scenario.training.steps = 8;
+        record(scenario, run);
+        m_window.tabs().select(Tab::Run);
+        openAndWait(m_window.session(), run);
+        const QPointer<ExportForm> chart = open(ExportKind::Chart);
+        QVERIFY(selectChart("Epoch time vs. workers"));
+        dialog()->select(ExportKind::Data);
+        const QPointer<ExportForm> data = dialog()->form();
+        auto* list = data->findChild<QListWidget*>();
+        list->setCurrentItem(list->findItems("Epoch time vs. workers", Qt::MatchContains).value(0));
+        const auto hasGossip = [this](const QPointer<ExportForm>& form, const QString& name) {
+            if (form) // a new form would have lost the user's options
+                form->write(m_folder.filePath(name));
+            return form && contents(name).toLower().contains("gossip");
+        };
+        QVERIFY(!hasGossip(chart, "curves.svg") && !hasGossip(data, "curves.csv"));
+        CurveSelection curves;
+        curves.setPinned(adapt(scenario, ArchitectureKind::Gossip).scenario, true);
+        m_window.bench().results.setCurves(curves, false);
+        QTRY_VERIFY(hasGossip(chart, "curves.svg"));
+        QVERIFY(hasGossip(data, "curves.csv"));
     }
 
     /// The Run tab has a third run, which must not appear.
