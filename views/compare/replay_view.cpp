@@ -241,9 +241,7 @@ std::vector<Figure> ReplayView::figures() const {
         drawCharts();
     std::vector<Figure> all = shownFigures({m_charts[0], m_charts[1]});
     for (const OfferedChart& chart : m_offered)
-        if (Figure figure = figureOf(chart);
-            std::ranges::count(all, figure.title, &Figure::title) == 0)
-            all.push_back(std::move(figure));
+        all.push_back(figureOf(chart));
     return all;
 }
 

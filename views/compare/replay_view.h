@@ -40,7 +40,7 @@ public:
     void refresh();
     /// Moves to the next (+1) or previous (-1) stop of any variant.
     void present(int direction);
-    /// All charts that it offers, beginning with those on screen.
+    /// The charts on screen, followed by all that it offers.
     std::vector<Figure> figures() const;
     std::vector<DisplayedRun> displayed() const;
 

@@ -102,8 +102,13 @@ void Exports::collectCharts() {
                                                                                 : m_offered.end(),
                 runChart(info.kind, m_charts->upToDate(info.kind).whole()));
     if (const auto own = m_bench.figureProviders.find(tab); own != m_bench.figureProviders.end())
-        for (const Figure& figure : own->second())
-            m_offered.push_back({figure});
+        for (const Figure& figure : own->second()) {
+            // A title identifies a chart in the forms. Visible charts come first.
+            const auto hasTitle
+                = [&figure](const auto& other) { return other.figure.title == figure.title; };
+            if (!figure.isEmpty() && std::ranges::none_of(m_offered, hasTitle))
+                m_offered.push_back({figure});
+        }
     std::erase_if(m_offered, [](const ExportableChart& chart) { return chart.figure.isEmpty(); });
     collectPanels();
 }

@@ -6,7 +6,10 @@
 #include "tests/support/paths.h"
 #include "tests/support/waiting.h"
 #include "tests/views/session/recorded_run.h"
+#include "views/charts/price_chart.h"
 #include "views/compare/compare_page.h"
+#include "views/figure/figure_export.h"
+#include "views/widgets/headline.h"
 #include "views/window/compare_tab.h"
 #include "views/window/exports.h"
 #include "views/window/main_window.h"
@@ -305,6 +308,32 @@ private slots:
         for (QCheckBox* option : form->findChildren<QCheckBox*>())
             option->setChecked(true);
         QVERIFY(savedHeight() > plain + 20); // millimetres of text
+    }
+
+    /// The price's chart covers the runs' chart, and both are called "Test accuracy".
+    void exportsTheVisibleOfTwoChartsWithOneTitle() {
+        Scenario scenario = scenarioFromJson(builtInScenarios().front().text);
+        scenario.training.epochs = 1;
+        m_window.session().setScenario(scenario);
+        ComparePage& page = m_window.part<CompareTab>().page();
+        m_window.tabs().select(Tab::Compare);
+        page.showPair(readyMadePairs(scenario).front());
+        QVERIFY(m_window.tabs().clickPrimaryButton());
+        QTRY_VERIFY(page.displayed().size() == 2 && !page.displayed()[0].file.isEmpty()
+            && !page.displayed()[1].file.isEmpty());
+        const auto* price = page.findChild<PriceChart*>();
+        const auto showPrice = [&] {
+            if (price->isHidden())
+                emit page.findChild<Headline*>()->priceClicked();
+            return price->isVisible();
+        };
+        QTRY_VERIFY(showPrice());
+        auto* list = open(ExportKind::Data)->findChild<QListWidget*>();
+        list->setCurrentItem(list->findItems("Chart: Test accuracy", Qt::MatchExactly).value(0));
+        QVERIFY(list->currentItem());
+        dialog()->form()->write(m_folder.filePath("price.csv"));
+        QCOMPARE(saveFigure(price->whole(), {}, m_folder.filePath("screen.csv")), "");
+        QCOMPARE(contents("price.csv"), contents("screen.csv"));
     }
 };
 
