@@ -215,7 +215,7 @@ int main(int argc, char* argv[]) {
     window.show();
     app.watch(&window);
     StallMeter stalls;
-    Bench bench{app, window, *window.findChild<RunNavigator*>(), stalls};
+    Bench bench{app, window, *window.bench().navigator, stalls};
     app.runFor(1.5);
     open(bench, words[1]);
     step(bench, Stride::Stop, "message");

@@ -40,7 +40,7 @@ std::size_t messagesOnTheirWay(const Bench& bench) {
 }
 
 void watch(Bench& bench, LensMode mode, double seconds) {
-    auto* player = bench.window.findChild<LensPlayer*>();
+    auto* player = bench.window.bench().player;
     player->setMode(mode);
     bench.app.runFor(1);
     bench.app.reset();

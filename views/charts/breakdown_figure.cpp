@@ -28,10 +28,9 @@ struct StepAccounts {
 };
 
 /// The mean time that a worker's account covers; it includes the steps that a change cut.
-double accountedSeconds(const ComparedPhase& phase) {
-    const int workers = phase.scenario.cluster.workers;
+double accountedSeconds(const std::vector<NodeAccount>& accounts, int workers) {
     Time sum;
-    for (const NodeAccount& account : phase.accounts)
+    for (const NodeAccount& account : accounts)
         if (account.node < workers)
             sum += account.compute + account.update + account.exposedCommunication + account.wait;
     return sum.seconds() / workers;
@@ -40,12 +39,19 @@ double accountedSeconds(const ComparedPhase& phase) {
 /// The chosen steps, the phase that the run stands for, its steady state, or else all of it.
 StepAccounts stepAccounts(const ChartRun& run) {
     const RunResult& result = run.results->result;
-    if (const RunTotals* chosen = run.totals.get())
-        return {chosen->accounts, chosen->waits,
-            static_cast<double>(chosen->steps.value_or(StepRange()).count())};
+    const RunTotals* totals = run.totals.get();
+    if (totals && totals->steps)
+        return {totals->accounts, totals->waits, static_cast<double>(totals->steps->count())};
+    if (const std::vector<RoundRow>& rounds = run.store->rounds(); totals && !rounds.empty())
+        return {totals->accounts, {},
+            accountedSeconds(totals->accounts, result.scenario.cluster.workers)
+                * static_cast<double>(rounds.size()) / rounds.back().end.seconds()};
     if (const ComparedPhase* phase = run.results->phase())
         return {phase->accounts, phase->waits,
-            phase->metrics.steps > 0 ? accountedSeconds(*phase) / phase->metrics.stepSeconds : 0};
+            phase->metrics.steps > 0
+                ? accountedSeconds(phase->accounts, phase->scenario.cluster.workers)
+                    / phase->metrics.stepSeconds
+                : 0};
     if (const auto& steady = result.steadyState)
         return {steady->accounts(), steady->waits(), static_cast<double>(steady->steps())};
     if (result.waits.empty())
@@ -80,7 +86,7 @@ void addRunRows(FigureBars& bars, const ChartRun& run, bool perWorker) {
     const StepAccounts time = stepAccounts(run);
     const std::size_t workers = std::min(
         static_cast<std::size_t>(run.store->scenario().cluster.workers), time.accounts.size());
-    if (workers == 0 || time.steps <= 0)
+    if (workers == 0 || !(time.steps > 0))
         return;
     std::vector<double> parts = meanStep(time, 0, workers);
     // Workers that finish before the run does would make its steps look shorter than they are.

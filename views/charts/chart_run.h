@@ -20,9 +20,10 @@ struct ChartRun {
     std::string path;
     QString name; ///< empty: the catalogue names it by its settings
     /// Needed for learning curves, epochs and the breakdown of a step. While the run is in
-    /// progress, it has no waits, and its accounts cover the store's complete steps.
+    /// progress, it has no waits or accounts.
     std::shared_ptr<const ComparedRun> results;
-    std::shared_ptr<const RunTotals> totals; ///< of ChartData::steps, for the breakdown
+    /// For the breakdown: those of ChartData::steps, or of a run in progress.
+    std::shared_ptr<const RunTotals> totals;
     double origin = 0; ///< its own time at which a clock that the runs share is at 0
     double until = std::numeric_limits<double>::max(); ///< its own time up to which curves go
 };

@@ -47,16 +47,18 @@ AnswerModel::Question questionOfFault(const TriedRow& row, const TriedRow* befor
 
 } // namespace
 
-RunResults::RunResults(const Session& session, const Measurements& measurements)
-    : m_session(session)
+RunResults::RunResults(const RunModel& run, const Measurements& measurements)
+    : m_run(run)
+    , m_session(run.session())
     , m_measurements(measurements) {
-    connect(&m_feed, &TallyFeed::changed, this, &RunResults::updateTried);
+    const Session& session = m_session;
+    connect(&run, &RunModel::totalsChanged, this, &RunResults::updateTried);
     connect(&m_answers, &AnswerModel::changed, this, [this] { publish(OnAnswer); });
     connect(&session, &Session::runLeaves, this, &RunResults::updateTried);
     connect(&session, &Session::runReplaced, this, &RunResults::beginRun);
     connect(&session, &Session::scenarioChanged, this, &RunResults::onSetupChanged);
     connect(&session, &Session::stateChanged, this, [this] { refresh(0); });
-    connect(&session, &Session::batchArrived, this, &RunResults::addRows);
+    connect(&session, &Session::batchArrived, this, &RunResults::onRows);
     connect(&session, &Session::rowsAhead, this, &RunResults::onRows);
     connect(&measurements, &Measurements::changed, this, &RunResults::onSetupChanged);
     connect(&BackgroundEstimates::instance(), &BackgroundEstimates::changed, this, [this] {
@@ -131,21 +133,11 @@ void RunResults::beginRun() {
     m_epochs = 0;
     m_phases = 1;
     m_step.reset();
-    m_feedHasHost = false;
     const std::optional<Scenario>& asked = m_session.unreduced();
     m_tried.endRun(asked && !smallerStepText(*asked, m_session.store().scenario()).isEmpty()
             ? asked
             : std::nullopt);
-    if (!m_session.store().empty())
-        m_feed.begin(m_session.store().scenario(), {});
     onSetupChanged();
-}
-
-void RunResults::addRows(const std::shared_ptr<const RunBatch>& batch) {
-    if (!std::exchange(m_feedHasHost, true)) // the head of the run file has been read now
-        m_feed.begin(m_session.store().scenario(), m_session.store().host());
-    m_feed.add(batch);
-    onRows();
 }
 
 void RunResults::onRows() {
@@ -164,7 +156,7 @@ void RunResults::onSetupChanged() {
 }
 
 void RunResults::updateTried() {
-    if (const RunTotalsPointer& totals = m_feed.totals())
+    if (const RunTotalsPointer& totals = m_run.totals())
         m_tried.update(m_session.recordPath(), m_session.store(), *totals, m_measurements);
     refresh(OnTotals | OnEpochTime);
 }

@@ -3,7 +3,7 @@
 
 #include "views/charts/answer_model.h"
 #include "views/charts/curve_selection.h"
-#include "views/charts/run_tally.h"
+#include "views/charts/run_model.h"
 #include "views/charts/tried_file.h"
 #include "views/charts/tried_log.h"
 
@@ -16,7 +16,6 @@
 namespace ringside {
 
 class Measurements;
-class Session;
 
 /// The results of the Run tab: the totals of the run on screen, the list *Tried*, the curves and
 /// the answer. It has no widgets.
@@ -24,7 +23,7 @@ class RunResults : public QObject {
     Q_OBJECT
 public:
     /// Both outlive it.
-    RunResults(const Session&, const Measurements&);
+    RunResults(const RunModel&, const Measurements&);
 
     const Session& session() const { return m_session; }
     const Measurements& measurements() const { return m_measurements; }
@@ -45,7 +44,7 @@ public:
     std::optional<ModelInput> modelInput() const;
     PriceModel& price() { return m_answers.price(); }
     /// Null until the first rows of a run have been added up.
-    const RunTotalsPointer& totals() const { return m_feed.totals(); }
+    const RunTotalsPointer& totals() const { return m_run.totals(); }
     const TriedLog& tried() const { return m_tried; }
 
     CurveRequests curveRequests() const;
@@ -66,7 +65,6 @@ signals:
 
 private:
     void beginRun();
-    void addRows(const std::shared_ptr<const RunBatch>&);
     void onRows();
     void onSetupChanged();
     void updateTried();
@@ -75,10 +73,9 @@ private:
     void publish(int triggers);
     std::optional<AnswerModel::Question> question() const;
 
+    const RunModel& m_run;
     const Session& m_session;
     const Measurements& m_measurements;
-    TallyFeed m_feed;
-    bool m_feedHasHost = false;
     TriedLog m_tried;
     AnswerModel m_answers;
     CurveSelection m_selection;

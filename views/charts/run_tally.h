@@ -8,12 +8,8 @@
 #include "views/portable/moment/compute_history.h"
 #include "views/session/run_totals.h"
 
-#include <QObject>
-#include <QThread>
-
-#include <atomic>
+#include <functional>
 #include <map>
-#include <memory>
 #include <optional>
 #include <vector>
 
@@ -48,37 +44,6 @@ private:
     std::vector<NodeAccount> m_told;
     std::map<Step, std::vector<StepEvent>> m_open; ///< steps that not all workers have told of
     RunTotals m_totals;
-};
-
-using RunTotalsPointer = std::shared_ptr<const RunTotals>;
-
-/// Adds up a run on a thread of its own: finding the causes of a hundred thousand waits takes
-/// longer than a picture may.
-class TallyFeed : public QObject {
-    Q_OBJECT
-public:
-    explicit TallyFeed(QObject* parent = nullptr);
-    ~TallyFeed() override;
-
-    /// Another run: totals of the one before are dropped, also those under way.
-    void begin(const Scenario& scenario, const HostRow& host);
-    /// Rows in the order of the record; they are kept until they have been added up.
-    void add(const std::shared_ptr<const RunBatch>& batch);
-    /// Newest totals of this run; null before the first rows have been added up.
-    const RunTotalsPointer& totals() const { return m_totals; }
-
-signals:
-    void changed();
-
-private:
-    struct Work;
-    void take(int generation, const RunTotalsPointer& totals);
-
-    QThread m_thread;
-    QObject* m_there; ///< lives in the thread
-    std::shared_ptr<Work> m_work; ///< touched in the thread only
-    RunTotalsPointer m_totals;
-    std::atomic<int> m_generation = 0; ///< also read in the thread, to cancel its simulations
 };
 
 } // namespace ringside

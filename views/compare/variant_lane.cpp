@@ -1,8 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/compare/variant_lane.h"
 
-#include "views/playback/run_navigator.h"
-#include "views/session/session.h"
+#include "views/charts/run_model.h"
 #include "views/stage/stage_view.h"
 #include "views/timeline/timeline_view.h"
 
@@ -11,13 +10,6 @@
 #include <limits>
 
 namespace ringside {
-
-struct VariantLane::Replay {
-    Session session{SessionPaths{}};
-    LensPlayer player;
-    RunNavigator navigator{session.store(), &player};
-    TimelineView timeline{&navigator};
-};
 
 VariantLane::VariantLane(QWidget* parent)
     : QWidget(parent)
@@ -34,17 +26,20 @@ VariantLane::VariantLane(QWidget* parent)
 VariantLane::~VariantLane() = default;
 
 void VariantLane::createReplay() {
-    m_replay = std::make_unique<Replay>();
+    m_timeline.reset();
+    m_run = std::make_unique<RunModel>();
+    m_timeline = std::make_unique<TimelineView>(m_run->navigator());
     m_opened = false;
-    m_replay->player.setShown(false); // the shared clock moves it
-    m_replay->navigator.follow(m_replay->session);
-    m_animation->follow(&m_replay->navigator);
+    m_run->player()->setShown(false); // the shared clock moves it
+    m_run->connectPlayback();
+    m_animation->follow(m_run->navigator());
     // The player limits a moment to its step, while eager steps overlap; see onArrived().
-    disconnect(&m_replay->player, &LensPlayer::momentChanged, m_animation, nullptr);
-    connect(&m_replay->navigator, &RunNavigator::arrived, this, &VariantLane::onArrived);
-    connect(&m_replay->navigator, &RunNavigator::grown, this, &VariantLane::grown);
+    disconnect(m_run->player(), &LensPlayer::momentChanged, m_animation, nullptr);
+    connect(m_run->navigator(), &RunNavigator::arrived, this, &VariantLane::onArrived);
+    connect(m_run->navigator(), &RunNavigator::grown, this, &VariantLane::grown);
+    connect(m_run.get(), &RunModel::totalsChanged, this, &VariantLane::grown);
 
-    TimelineView* timeline = &m_replay->timeline;
+    TimelineView* timeline = m_timeline.get();
     timeline->setTheme(m_theme);
     timeline->setMinimumSize(200, 100);
     timeline->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);
@@ -59,7 +54,7 @@ void VariantLane::createReplay() {
 void VariantLane::setTheme(const Theme& theme) {
     m_theme = theme;
     m_animation->setTheme(theme);
-    m_replay->timeline.setTheme(theme);
+    m_timeline->setTheme(theme);
 }
 
 void VariantLane::setRun(const Comparison::Entry& entry, const RunSetRow* row) {
@@ -72,22 +67,24 @@ void VariantLane::setRun(const Comparison::Entry& entry, const RunSetRow* row) {
     m_name = entry.label();
     m_row = next;
     m_row.run = entry.run;
-    m_replay->timeline.setVariantName(m_name);
+    m_timeline->setVariantName(m_name);
     if (m_row.progress > 0 && !std::exchange(m_opened, true))
-        m_replay->session.open(m_row.file);
+        m_run->session().open(m_row.file);
+    if (m_opened && m_row.run)
+        m_run->stopTotals();
 }
 
 bool VariantLane::isGrowing() const {
-    const bool loading = m_opened && m_row.state == RunState::Done
-        && !m_replay->session.store().end() && m_row.run->result.ended;
+    const bool loading = m_opened && m_row.state == RunState::Done && !m_run->store().end()
+        && m_row.run->result.ended;
     return m_row.isPending() || loading;
 }
 
 DisplayedRun VariantLane::displayed() const {
     DisplayedRun run
-        = displayedRun(m_replay->session, m_replay->player.slice(), Time::fromSeconds(m_seconds));
+        = displayedRun(m_run->session(), m_run->player()->slice(), Time::fromSeconds(m_seconds));
     run.name = m_name;
-    run.timelineSteps = m_replay->timeline.shownSteps();
+    run.timelineSteps = m_timeline->shownSteps();
     run.origin = Time::fromSeconds(m_origin);
     if (m_row.isPending())
         run.file.clear();
@@ -95,7 +92,7 @@ DisplayedRun VariantLane::displayed() const {
 }
 
 ChartRun VariantLane::chartRun() const {
-    const RunStore& store = m_replay->session.store();
+    const RunStore& store = m_run->store();
     ChartRun run{
         .store = &store, .path = m_row.file.toStdString(), .name = m_name, .origin = m_origin};
     if (!store.run())
@@ -110,21 +107,13 @@ ChartRun VariantLane::chartRun() const {
         .ended = false,
         .epochs = store.epochs(),
         .evaluations = store.evaluations()};
-    const Lanes& lanes = m_replay->timeline.lanes();
-    for (Rank rank = 0; !store.rounds().empty() && rank < lanes.workers(); ++rank) {
-        const StateSums sums = lanes.sums(rank, {}, store.rounds().back().end);
-        NodeAccount& account = partial.result.accounts.emplace_back();
-        account.compute = sums[std::size_t(NodeState::Compute)];
-        account.update = sums[std::size_t(NodeState::Update)];
-        account.exposedCommunication = sums[std::size_t(NodeState::Send)];
-        account.wait = sums[std::size_t(NodeState::Wait)];
-    }
+    run.totals = m_run->totals();
     run.results = std::make_shared<const ComparedRun>(std::move(partial));
     return run;
 }
 
 double VariantLane::stepStart(Step step) const {
-    const std::vector<RoundRow>& rounds = m_replay->session.store().rounds();
+    const std::vector<RoundRow>& rounds = m_run->store().rounds();
     return rounds.empty() || step <= 0
         ? 0
         : rounds[std::size_t(std::min<Step>(step, std::ssize(rounds)) - 1)].end.seconds();
@@ -142,15 +131,15 @@ double VariantLane::phaseEnd() const {
 }
 
 double VariantLane::recordedSeconds() const {
-    if (m_replay->navigator.rounds() == 0)
+    if (m_run->navigator()->rounds() == 0)
         return 0;
-    const RunStore& store = m_replay->session.store();
+    const RunStore& store = m_run->store();
     const Time end = store.end() ? store.end()->cluster : store.rounds().back().end;
     return std::max(0.0, std::min(end.seconds(), phaseEnd()) - m_origin);
 }
 
 double VariantLane::stepSeconds() const {
-    const std::vector<RoundRow>& rounds = m_replay->session.store().rounds();
+    const std::vector<RoundRow>& rounds = m_run->store().rounds();
     if (m_row.run && m_row.run->phase() && m_row.run->phase()->metrics.steps > 0)
         return m_row.run->phase()->metrics.stepSeconds;
     return rounds.empty() ? 0 : rounds.back().end.seconds() / double(rounds.size());
@@ -159,7 +148,7 @@ double VariantLane::stepSeconds() const {
 std::optional<double> VariantLane::stopBeside(double seconds, int direction) const {
     const double margin = direction * stepSeconds() / 2000;
     const std::optional<Time> stop
-        = m_replay->navigator.stopBeside(Time::fromSeconds(m_origin + seconds + margin), direction);
+        = m_run->navigator()->stopBeside(Time::fromSeconds(m_origin + seconds + margin), direction);
     return stop ? std::optional(stop->seconds() - m_origin) : std::nullopt;
 }
 
@@ -167,14 +156,14 @@ void VariantLane::setTime(double seconds, AxisRange range) {
     m_seconds = seconds + m_origin;
     m_seconds = std::min(m_seconds, phaseEnd()); // its name does not hold beyond
     m_range = {range.from + m_origin, range.to + m_origin};
-    if (m_replay->navigator.rounds() > 0)
-        m_replay->navigator.goTo(Time::fromSeconds(m_seconds));
+    if (m_run->navigator()->rounds() > 0)
+        m_run->navigator()->goTo(Time::fromSeconds(m_seconds));
 }
 
 void VariantLane::onArrived() {
     m_animation->setMoment(
-        std::min(Time::fromSeconds(m_seconds), m_replay->player.slice().round.end), {});
-    m_replay->timeline.show(m_range, TimelineUnit::Seconds);
+        std::min(Time::fromSeconds(m_seconds), m_run->player()->slice().round.end), {});
+    m_timeline->show(m_range, TimelineUnit::Seconds);
 }
 
 } // namespace ringside

@@ -12,7 +12,9 @@
 
 namespace ringside {
 
+class RunModel;
 class StageView;
+class TimelineView;
 
 /// The animation and timeline of one variant. Its times are those of the shared clock.
 class VariantLane : public QWidget {
@@ -50,7 +52,6 @@ signals:
     void rangeChosen(ringside::AxisRange range);
 
 private:
-    struct Replay;
     double phaseEnd() const;
     void createReplay();
     void onArrived();
@@ -62,7 +63,8 @@ private:
     bool m_opened = false;
     double m_origin = 0, m_seconds = 0;
     AxisRange m_range;
-    std::unique_ptr<Replay> m_replay;
+    std::unique_ptr<RunModel> m_run;
+    std::unique_ptr<TimelineView> m_timeline;
 };
 
 } // namespace ringside

@@ -9,9 +9,7 @@
 #include "views/figure/chart_panel.h"
 #include "views/figure/figure_export.h"
 #include "views/lesson/lesson_controller.h"
-#include "views/playback/lens_player.h"
 #include "views/playback/playback_signs.h"
-#include "views/playback/run_navigator.h"
 #include "views/playback/run_scrubber.h"
 #include "views/scenario/background_estimates.h"
 #include "views/stage/stage_view.h"
@@ -63,15 +61,13 @@ Figure comparedFigure(const TimelineStack& stack, bool isTimeline) {
 
 RunPanels::RunPanels(const SessionPaths& paths, QWidget* parent)
     : QWidget(parent)
-    , m_session(paths)
-    , m_player(new LensPlayer(this))
-    , m_navigator(new RunNavigator(m_session.store(), m_player, this))
+    , m_run(paths)
     , m_stage(new StageView)
-    , m_timeline(new TimelineView(m_navigator))
-    , m_contributions(new ContributionPanel(m_navigator))
+    , m_timeline(new TimelineView(m_run.navigator()))
+    , m_contributions(new ContributionPanel(m_run.navigator()))
     , m_chart(new ChartPanel)
     , m_pages(new QStackedWidget)
-    , m_scrubber(new RunScrubber(m_navigator))
+    , m_scrubber(new RunScrubber(m_run.navigator()))
     , m_place(plainLabel({}, "secondary", this))
     , m_facts(plainLabel({}, "secondary", this))
     , m_back(makeButton(tr("Previous message")))
@@ -135,7 +131,7 @@ QWidget* RunPanels::makeControls() {
 }
 
 void RunPanels::showEvent(QShowEvent*) {
-    m_player->setShown(true);
+    m_run.player()->setShown(true);
 }
 
 void RunPanels::changeEvent(QEvent* event) {
@@ -144,43 +140,48 @@ void RunPanels::changeEvent(QEvent* event) {
 }
 
 void RunPanels::hideEvent(QHideEvent*) {
-    m_player->setShown(false);
+    m_run.player()->setShown(false);
 }
 
 void RunPanels::togglePlaying() {
-    m_player->togglePlaying();
+    m_run.player()->togglePlaying();
 }
 
 void RunPanels::step(int direction) {
-    m_navigator->step(Stride::Stop, direction);
+    m_run.navigator()->step(Stride::Stop, direction);
 }
 
 void RunPanels::connectSession() {
-    m_stage->follow(m_navigator);
-    m_navigator->follow(m_session);
-    connect(m_navigator, &RunNavigator::replaced, this, &RunPanels::beginRun);
-    connect(m_navigator, &RunNavigator::grown, this, &RunPanels::refresh);
+    m_stage->follow(m_run.navigator());
+    m_run.connectPlayback();
+    connect(&m_run, &RunModel::totalsChanged, this, [this] {
+        showChart();
+        emit moved();
+    });
+    connect(m_run.navigator(), &RunNavigator::replaced, this, &RunPanels::beginRun);
+    connect(m_run.navigator(), &RunNavigator::grown, this, &RunPanels::refresh);
     connect(&BackgroundEstimates::instance(), &BackgroundEstimates::changed, this,
         &RunPanels::showChart);
-    connect(&m_session, &Session::stateChanged, this, &RunPanels::endRun);
+    connect(&m_run.session(), &Session::stateChanged, this, &RunPanels::endRun);
     const auto opened = [this] {
         m_opening = false;
         goOn();
     };
-    connect(&m_session, &Session::fileOpened, this, opened);
-    connect(&m_session, &Session::openFailed, this, opened);
+    connect(&m_run.session(), &Session::fileOpened, this, opened);
+    connect(&m_run.session(), &Session::openFailed, this, opened);
 }
 
 void RunPanels::connectLens() {
     m_stage->setSelection(&m_selection);
     m_timeline->setSelection(&m_selection);
     m_contributions->view()->setSelection(&m_selection);
-    connect(m_player, &LensPlayer::momentChanged, this, [this] {
-        m_place->setText(tr("step %L1 of %L2").arg(m_player->slice().round.step + 1).arg(rounds()));
+    connect(m_run.player(), &LensPlayer::momentChanged, this, [this] {
+        m_place->setText(
+            tr("step %L1 of %L2").arg(m_run.player()->slice().round.step + 1).arg(rounds()));
         showFacts();
         emit moved();
     });
-    connect(m_player, &LensPlayer::playingChanged, this, &RunPanels::showPlaying);
+    connect(m_run.player(), &LensPlayer::playingChanged, this, &RunPanels::showPlaying);
     connect(&m_selection, &Selection::changed, this, [this](const Selected& selected) {
         showFacts();
         if (m_stage->pointedAt() != noRank && selected == Selected::ofNode(m_stage->pointedAt()))
@@ -213,12 +214,12 @@ void RunPanels::setTheme(const Theme& theme) {
     m_timeline->setTheme(theme);
     m_contributions->view()->setTheme(theme);
     m_chart->setTheme(theme);
-    m_scrubber->setTheme(theme, theme.hue(m_session.scenario().architecture.kind));
-    showPlaying(m_player->isPlaying());
+    m_scrubber->setTheme(theme, theme.hue(m_run.session().scenario().architecture.kind));
+    showPlaying(m_run.player()->isPlaying());
 }
 
 void RunPanels::setReducedMotion(bool reduced) {
-    m_player->setReducedMotion(reduced);
+    m_run.player()->setReducedMotion(reduced);
 }
 
 void RunPanels::beginRun(const Scenario& scenario) {
@@ -230,7 +231,7 @@ void RunPanels::beginRun(const Scenario& scenario) {
 }
 
 void RunPanels::refresh() {
-    const RunStore& store = m_session.store();
+    const RunStore& store = m_run.store();
     showChart();
     if (std::exchange(m_until, store.now()) != store.now())
         emit progressed();
@@ -313,13 +314,13 @@ void RunPanels::pointAt(const Place& place, const QString& number) {
 void RunPanels::showPointer() {
     const bool card = m_pointed.panel == "stage" && m_pointed.key == "node";
     m_stage->pointAt(
-        card ? rankOf(m_pointed.value, m_session.store().scenario().cluster.workers) : noRank,
+        card ? rankOf(m_pointed.value, m_run.store().scenario().cluster.workers) : noRank,
         m_pointer);
 }
 
 DisplayedRun RunPanels::displayed() const {
-    DisplayedRun run = displayedRun(
-        m_session, m_player->slice(), m_player->hasSlice() ? m_player->moment() : Time());
+    DisplayedRun run = displayedRun(m_run.session(), m_run.player()->slice(),
+        m_run.player()->hasSlice() ? m_run.player()->moment() : Time());
     run.timelineSteps = m_timeline->shownSteps();
     if (m_contributions->isVisible())
         run.contributions = &m_contributions->view()->rows();
@@ -333,7 +334,7 @@ std::vector<Figure> RunPanels::figures() const {
 double RunPanels::epochSeconds() const {
     if (m_starting)
         return 0;
-    const RunStore& store = m_session.store();
+    const RunStore& store = m_run.store();
     return isEpochOver() ? store.epochs().back().end.seconds() / double(store.epochs().size())
                          : store.now().seconds();
 }
@@ -342,8 +343,8 @@ void RunPanels::openRecord(const QString& record) {
     if (record != m_record) {
         m_record = record;
         m_opening = true;
-        m_session.open(record);
-    } else if (!m_opening && m_session.store().end() && m_wanted) {
+        m_run.session().open(record);
+    } else if (!m_opening && m_run.store().end() && m_wanted) {
         lookAt(*std::exchange(m_wanted, std::nullopt));
     }
 }
@@ -369,15 +370,16 @@ void RunPanels::showChart() {
     if (m_compared)
         return m_chart->setFigure(*m_compared);
     const auto kind = chartFromId(m_panel);
-    if (!kind || m_session.store().empty())
+    if (!kind || m_run.store().empty())
         return;
-    const RunStore& store = m_session.store();
-    m_chart->setFigure(makeFigure(*kind, {store.scenario(), store, m_measurements}, {}));
+    const RunStore& store = m_run.store();
+    m_chart->setFigure(
+        makeFigure(*kind, {store.scenario(), store, m_measurements, m_run.totals().get()}, {}));
 }
 
 /// Selects what the place names, as a click on it does.
 void RunPanels::lookAt(const Place& place) {
-    const Scenario& scenario = m_session.store().scenario();
+    const Scenario& scenario = m_run.store().scenario();
     if (place.key == "round")
         return followRound(
             (place.value == "last" ? std::int64_t(rounds()) : std::stoll(place.value)) - 1);
@@ -390,17 +392,18 @@ void RunPanels::lookAt(const Place& place) {
 
 /// From its begin, and moving: somebody is to see what happens in it.
 void RunPanels::followRound(std::int64_t index) {
-    m_navigator->goToPosition(static_cast<double>(index));
-    m_player->setPlaying(true);
-    const auto& all = m_session.store().rounds();
-    if (std::size_t(index) < all.size() && m_player->slice().round.step != all[index].step)
-        connect(m_navigator, &RunNavigator::fetched, m_player, &LensPlayer::togglePlaying,
+    m_run.navigator()->goToPosition(static_cast<double>(index));
+    m_run.player()->setPlaying(true);
+    const auto& all = m_run.store().rounds();
+    if (std::size_t(index) < all.size() && m_run.player()->slice().round.step != all[index].step)
+        connect(m_run.navigator(), &RunNavigator::fetched, m_run.player(),
+            &LensPlayer::togglePlaying,
             Qt::SingleShotConnection); // it stands still there once it is read
 }
 
 /// The longest wait of the worker in the newest round.
 void RunPanels::selectWait(Rank worker) {
-    const RunStore& store = m_session.store();
+    const RunStore& store = m_run.store();
     if (store.rounds().empty())
         return;
     const auto newest = store.newestRound();
@@ -421,22 +424,22 @@ void RunPanels::run(const Scenario& scenario, double clusterSeconds, double wall
     m_starting = true;
     if (isRunning() || m_opening) { // the settings of that run would be kept
         m_then = [=, this] { run(scenario, clusterSeconds, wallSeconds); };
-        return m_session.stop();
+        return m_run.session().stop();
     }
     m_real = true;
     m_began = false;
     m_record.clear();
     m_wanted.reset();
     choosePanel(QStringLiteral("stage"));
-    m_player->setPlaying(true);
-    m_session.setScenario(scenario);
-    m_session.setPace(std::max(clusterSeconds / wallSeconds, slowestPace));
-    m_session.start();
+    m_run.player()->setPlaying(true);
+    m_run.session().setScenario(scenario);
+    m_run.session().setPace(std::max(clusterSeconds / wallSeconds, slowestPace));
+    m_run.session().start();
 }
 
 void RunPanels::stop() {
     m_then = {};
-    m_session.stop();
+    m_run.session().stop();
 }
 
 /// What had to wait for the end of a run, or of the opening of a record.
@@ -455,11 +458,11 @@ void RunPanels::endRun() {
     m_real = false;
     if (m_then) // nobody waits for this run any more
         return goOn();
-    m_record = m_session.recordPath();
-    const auto& end = m_session.store().end();
+    m_record = m_run.session().recordPath();
+    const auto& end = m_run.store().end();
     const bool whole = end && end->outcome == Outcome::Finished;
-    emit finished(
-        whole ? m_record : QString(), m_session.failed() ? m_session.reason() : QString());
+    emit finished(whole ? m_record : QString(),
+        m_run.session().failed() ? m_run.session().reason() : QString());
 }
 
 } // namespace ringside

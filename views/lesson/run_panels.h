@@ -2,12 +2,12 @@
 #pragma once
 
 #include "engine/lesson/lesson.h"
+#include "views/charts/run_model.h"
 #include "views/figure/figure.h"
 #include "views/portable/theme/theme.h"
 #include "views/session/displayed_run.h"
 #include "views/session/measurements.h"
 #include "views/session/selection.h"
-#include "views/session/session.h"
 #include "views/timeline/wait_finder.h"
 
 #include <QImage>
@@ -23,10 +23,8 @@ namespace ringside {
 
 class ChartPanel;
 class ContributionPanel;
-class LensPlayer;
 class LessonController;
 class PreparedLesson;
-class RunNavigator;
 class RunScrubber;
 class StageView;
 class TimelineView;
@@ -57,14 +55,14 @@ public:
     void togglePlaying();
     /// One message on or back.
     void step(int direction);
-    bool isRunning() const { return m_session.state() != SessionState::Idle; }
+    bool isRunning() const { return m_run.session().state() != SessionState::Idle; }
     /// Rounds of the run on screen that are complete.
-    std::size_t rounds() const { return m_session.store().rounds().size(); }
+    std::size_t rounds() const { return m_run.store().rounds().size(); }
     /// Cluster seconds of the first epoch so far; once it is over, those of an epoch on average.
     double epochSeconds() const;
-    bool isEpochOver() const { return !m_starting && !m_session.store().epochs().empty(); }
+    bool isEpochOver() const { return !m_starting && !m_run.store().epochs().empty(); }
     /// Of the run on screen.
-    const Scenario& scenario() const { return m_session.store().scenario(); }
+    const Scenario& scenario() const { return m_run.store().scenario(); }
     const Selection& selection() const { return m_selection; }
     /// What is shown, as a picture for the hall. `words`: font size there of words that must be
     /// read.
@@ -109,12 +107,10 @@ private:
     void goOn();
     void endRun();
 
-    Session m_session;
+    RunModel m_run;
     Measurements m_measurements; ///< none: charts want them
     Selection m_selection;
     Theme m_theme = Theme::light();
-    LensPlayer* m_player;
-    RunNavigator* m_navigator;
     StageView* m_stage;
     TimelineView* m_timeline;
     ContributionPanel* m_contributions;

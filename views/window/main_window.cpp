@@ -228,7 +228,7 @@ void MainWindow::connectViews() {
             m_runPage->setFocus();
     });
     connect(m_bench.navigator, &RunNavigator::replaced, this, &MainWindow::showScenario);
-    m_bench.navigator->follow(m_bench.session); // last: who hears of it finds the others up to date
+    m_bench.runModel.connectPlayback();
 }
 
 void MainWindow::showScenario(const Scenario& scenario) {

@@ -14,14 +14,12 @@ Workbench::Workbench(
     StyledWindow* mainWindow, const SessionPaths& sessionPaths, const QString& settingsFile)
     : window(mainWindow)
     , paths(sessionPaths)
-    , session(paths)
+    , runModel(paths)
     , settings(settingsFile)
     , appearance(settings, window)
     , setup(session, settings)
-    , results(session, measurements)
+    , results(runModel, measurements)
     , tabs(new MainTabs(window))
-    , player(new LensPlayer(window))
-    , navigator(new RunNavigator(session.store(), player, window))
     , notice(new WindowNotice(window))
     , menus{} {
     measurements.follow(session);

@@ -51,7 +51,8 @@ struct Workbench {
 
     StyledWindow* const window; ///< the parent of dialogs and of all other windows
     const SessionPaths paths;
-    Session session;
+    RunModel runModel; ///< of the Run tab
+    Session& session = runModel.session();
     Measurements measurements;
     TargetAccuracy target;
     WindowSettings settings;
@@ -62,8 +63,8 @@ struct Workbench {
     QUndoGroup undo; ///< its active stack is that of the current tab
     Preloader preloader;
     MainTabs* const tabs;
-    LensPlayer* const player;
-    RunNavigator* const navigator;
+    LensPlayer* const player = runModel.player();
+    RunNavigator* const navigator = runModel.navigator();
     WindowNotice* const notice;
     struct {
         QMenu *file, *edit, *run, *view, *lessons, *help;

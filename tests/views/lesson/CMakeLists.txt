@@ -1,5 +1,7 @@
 ringside_test(lesson_controller)
 ringside_test(lesson_window LABELS slow)
+ringside_test(lesson_panels LABELS slow)
+add_dependencies(tst_lesson_panels command-line)
 ringside_test(lessons_tab LINK views-window)
 ringside_test(lesson_pairs LABELS slow LINK views-window)
 ringside_test(hand_in LINK views-window)

@@ -66,7 +66,7 @@ Scenario shortScenario(ArchitectureKind kind, bool straggler) {
 struct RunTab {
     RunTab() {
         player.setShown(false);
-        navigator.follow(session);
+        model.connectPlayback();
         stage.follow(&navigator);
     }
     bool show(const Scenario& scenario) {
@@ -90,12 +90,13 @@ struct RunTab {
     }
 
     QTemporaryDir folder;
-    Session session{{QString(), folder.path()}};
+    RunModel model{{QString(), folder.path()}};
+    Session& session = model.session();
     const RunStore& store = session.store();
     Measurements measurements;
-    LensPlayer player;
-    RunNavigator navigator{store, &player};
-    RunResults results{session, measurements};
+    LensPlayer& player = *model.player();
+    RunNavigator& navigator = *model.navigator();
+    RunResults results{model, measurements};
     StatusStrip status{results, &navigator};
     RunBar bar;
     RunScrubber scrubber{&navigator};

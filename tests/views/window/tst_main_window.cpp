@@ -430,7 +430,7 @@ private slots:
             QVERIFY(QTest::qWaitFor(
                 [&] { return window->session().state() == SessionState::Idle; }, hangTimeoutMs));
             record = window->session().recordPath();
-            auto* navigator = window->findChild<RunNavigator*>();
+            auto* navigator = window->bench().navigator;
             navigator->goToPosition(2.5);
             QTRY_COMPARE(navigator->position().value_or(0), 2.5);
             auto* timeline = window->findChild<TimelineView*>();
@@ -444,7 +444,7 @@ private slots:
         auto window = makeWindow();
         window->show();
         window->session().open(record);
-        QTRY_COMPARE(window->findChild<RunNavigator*>()->position().value_or(0), 12.5);
+        QTRY_COMPARE(window->bench().navigator->position().value_or(0), 12.5);
         const auto* timeline = window->findChild<TimelineView*>();
         QVERIFY(std::abs(timeline->range().from - range.from) < 1e-9 * range.to);
         QVERIFY(std::abs(timeline->range().to - range.to) < 1e-9 * range.to);
