@@ -11,8 +11,11 @@
 #include "engine/lesson/grading.h"
 #include "engine/lesson/lesson_check.h"
 #include "engine/lesson/lesson_files.h"
+#include "engine/lesson/lesson_runs.h"
 #include "engine/node/node.h"
 #include "engine/scenario/quantity_text.h"
+#include "engine/trace/chart_conditions.h"
+#include "engine/trace/drift.h"
 
 #include <QTemporaryDir>
 
@@ -76,11 +79,45 @@ int checkProcesses(const Lesson& lesson, SimulatedFacts& facts, Interruption& in
     return check.differences.empty() ? exitCode::done : exitCode::failed;
 }
 
+/// Empty if a run of this scenario can fill the panel.
+std::string whyPanelDoesNotApply(const std::string& panel, const Scenario& scenario) {
+    const ChartCondition condition = chartCondition(panel);
+    if (condition.needs && !supports(scenario, *condition.needs))
+        return lackOf(scenario, *condition.needs);
+    if (!condition.holdsFor(scenario))
+        return "Its architecture has no such chart.";
+    if (panel == "accuracy" && isRegression(scenario))
+        return "A regression model has only a loss.";
+    if (panel == "drift" && !(measuresDrift(scenario) && supports(scenario, Capability::Training)))
+        return "Drift needs training with plain SGD, averaged over all workers in every step.";
+    return {};
+}
+
+void warnOfEmptyPanels(const Lesson& lesson) {
+    const LessonScenarios scenarios = scenariosOf(lesson, classValues(lesson));
+    const auto check = [&](int line, const Place& place) {
+        const auto run = scenarios.find(place.run);
+        if (run == scenarios.end()) // the figure compares several runs
+            return;
+        if (const std::string why = whyPanelDoesNotApply(place.panel, run->second); !why.empty())
+            say("warning: " + lesson.file + ':' + std::to_string(line) + ": The chart \""
+                + place.panel + "\" does not apply to run \"" + place.run + "\". " + why
+                + " Choose another chart or run.");
+    };
+    for (const LessonAct& act : lesson.acts)
+        for (const LessonPart& part : act.parts)
+            for (const Place& place : part.kind == LessonPart::Kind::Picture
+                    ? std::vector{part.place}
+                    : placesIn(part.text))
+                check(part.line, place);
+}
+
 /// Its exit code; what is wrong with the file is said at once.
 int checkLesson(const std::string& name, const CheckArguments& arguments, SimulatedFacts& facts,
     Interruption& interruption) {
     try {
         const Lesson lesson = lessonOf(name);
+        warnOfEmptyPanels(lesson);
         const LessonReport report = rehearse(lesson, arguments.seeds, facts);
         std::cout << reportText(lesson, report, arguments.details) << std::flush;
         const int code = report.holds() ? exitCode::done : exitCode::failed;

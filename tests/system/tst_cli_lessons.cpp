@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Lessons on the command line.
+#include "tests/support/paths.h"
 #include "tests/support/tier.h"
 #include "tests/system/command_line.h"
 
@@ -25,6 +26,20 @@ private slots:
         QVERIFY2(result.code == 0, result.out + result.error);
         QVERIFY2(result.out.contains("all as simulated"), result.out);
         QVERIFY(m_commands.runtimeFolders().isEmpty());
+    }
+
+    void warnsOfAChartThatDoesNotApply() {
+        for (const QByteArray chart : {"waiting", "quorums"}) {
+            QFile original(sourcePath("resources/lessons/solo.md")), own(m_commands.path("own.md"));
+            QVERIFY(original.open(QIODevice::ReadOnly) && own.open(QIODevice::WriteOnly));
+            own.write(
+                original.readAll().replace("(ring/timeline)", QByteArray("(ring/" + chart + ')')));
+            own.close();
+            const CallResult result
+                = m_commands.call({"lesson", "check", own.fileName(), "--seeds", "1"});
+            QVERIFY2(result.code == 0, result.error);
+            QCOMPARE(result.error.contains("does not apply to run \"ring\""), chart == "quorums");
+        }
     }
 
     void allLessonsPassWithProcesses() {

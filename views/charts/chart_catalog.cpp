@@ -7,6 +7,7 @@
 #include "engine/scenario/transformer/transformer_memory.h"
 #include "engine/scenario/workload.h"
 #include "engine/sweep/deterministic_timing.h"
+#include "engine/trace/chart_conditions.h"
 #include "views/charts/figure_subjects.h"
 #include "views/charts/live_epoch.h"
 #include "views/charts/memory_purpose_figure.h"
@@ -156,14 +157,13 @@ Figure drawTotals(const ChartData& data, const ChartChoice&) {
 constexpr std::array<ChartInfo, 19> rows{{
     {ChartKind::EpochTime, "epoch-time", QT_TRANSLATE_NOOP("ChartCatalog", "Epoch time"),
         QT_TRANSLATE_NOOP("ChartCatalog", "How the time changes with the number of workers"),
-        drawEpochTime, ChartScope::Settings, OnEpochTime | OnPhase, Capability::Prediction},
+        drawEpochTime, ChartScope::Settings, OnEpochTime | OnPhase},
     {ChartKind::Accuracy, "accuracy", QT_TRANSLATE_NOOP("ChartCatalog", "Accuracy"),
         QT_TRANSLATE_NOOP("ChartCatalog", "Fraction of test samples classified correctly"),
-        drawLearning<LearningQuantity::Accuracy>, ChartScope::History, OnRows,
-        Capability::Training},
+        drawLearning<LearningQuantity::Accuracy>, ChartScope::History, OnRows},
     {ChartKind::Loss, "loss", QT_TRANSLATE_NOOP("ChartCatalog", "Loss"),
         QT_TRANSLATE_NOOP("ChartCatalog", "Training and test loss"),
-        drawLearning<LearningQuantity::Loss>, ChartScope::History, OnRows, Capability::Training},
+        drawLearning<LearningQuantity::Loss>, ChartScope::History, OnRows},
     {ChartKind::Waiting, "waiting", QT_TRANSLATE_NOOP("ChartCatalog", "Time per worker"),
         QT_TRANSLATE_NOOP(
             "ChartCatalog", "How long each node computes, sends and waits, and why it waits"),
@@ -174,7 +174,7 @@ constexpr std::array<ChartInfo, 19> rows{{
             return data.runs.empty() ? epochHistoryFigure(displayedPhase(data), data.measurements)
                                      : epochHistoryFigure(data.runs, data.steps);
         },
-        ChartScope::History, OnEpochTime | OnPhase, Capability::Epochs},
+        ChartScope::History, OnEpochTime | OnPhase},
     {ChartKind::Bytes, "bytes", QT_TRANSLATE_NOOP("ChartCatalog", "Bytes per node"),
         QT_TRANSLATE_NOOP(
             "ChartCatalog", "Bytes that each node sent, compared with the theoretical amount"),
@@ -184,62 +184,56 @@ constexpr std::array<ChartInfo, 19> rows{{
         [](const ChartData& data, const ChartChoice& choice) {
             return throughputFigure(data.store, data.totals, choice.throughput);
         },
-        ChartScope::History, OnRows | OnTotals, Capability::Samples},
+        ChartScope::History, OnRows | OnTotals},
     {ChartKind::Blame, "blame", QT_TRANSLATE_NOOP("ChartCatalog", "Who waits for whom"),
         QT_TRANSLATE_NOOP("ChartCatalog", "How long each node waited for each other node"),
         drawTotals<blameFigure>, ChartScope::Total, OnTotals},
     {ChartKind::Arrivals, "arrivals", QT_TRANSLATE_NOOP("ChartCatalog", "Order of arrival"),
         QT_TRANSLATE_NOOP(
             "ChartCatalog", "How often each worker finished its gradient first, second, ... last"),
-        drawTotals<arrivalFigure>, ChartScope::Total, OnTotals, std::nullopt,
-        [](ArchitectureKind kind) { return !splitsModel(kind); }},
+        drawTotals<arrivalFigure>, ChartScope::Total, OnTotals},
     {ChartKind::Streaks, "streaks", QT_TRANSLATE_NOOP("ChartCatalog", "Late streaks"),
         QT_TRANSLATE_NOOP("ChartCatalog", "How many rounds in a row a worker's gradient was late"),
-        drawTotals<streakFigure>, ChartScope::Total, OnTotals, Capability::BuiltInMessages,
-        isEager},
+        drawTotals<streakFigure>, ChartScope::Total, OnTotals},
     {ChartKind::LongestStreak, "longest-streak",
         QT_TRANSLATE_NOOP("ChartCatalog", "Longest late streak"),
         QT_TRANSLATE_NOOP(
             "ChartCatalog", "Most consecutive rounds that a worker has missed so far"),
-        drawTotals<longestStreakFigure>, ChartScope::Total, OnTotals, Capability::BuiltInMessages,
-        isEager},
+        drawTotals<longestStreakFigure>, ChartScope::Total, OnTotals},
     {ChartKind::Quorums, "quorums", QT_TRANSLATE_NOOP("ChartCatalog", "Quorum sizes"),
         QT_TRANSLATE_NOOP(
             "ChartCatalog", "How many workers had a gradient ready when each round started"),
-        drawTotals<quorumFigure>, ChartScope::Total, OnTotals, Capability::BuiltInMessages,
-        isEager},
+        drawTotals<quorumFigure>, ChartScope::Total, OnTotals},
     {ChartKind::Drift, "drift", QT_TRANSLATE_NOOP("ChartCatalog", "Drift"),
         QT_TRANSLATE_NOOP("ChartCatalog",
             "How far late gradients shift each worker's weights, compared with the theoretical "
             "bounds"),
-        drawTotals<driftFigure>, ChartScope::Total, OnTotals, Capability::BuiltInMessages, isEager},
+        drawTotals<driftFigure>, ChartScope::Total, OnTotals},
     {ChartKind::Staleness, "staleness", QT_TRANSLATE_NOOP("ChartCatalog", "Staleness"),
         QT_TRANSLATE_NOOP("ChartCatalog",
             "How many updates or rounds old the gradients were when they were applied"),
-        drawTotals<stalenessFigure>, ChartScope::Total, OnTotals, Capability::BuiltInMessages,
-        [](ArchitectureKind kind) { return isEager(kind) || updatesOnArrival(kind); }},
+        drawTotals<stalenessFigure>, ChartScope::Total, OnTotals},
     {ChartKind::StepTimes, "step-times", QT_TRANSLATE_NOOP("ChartCatalog", "Step times"),
         QT_TRANSLATE_NOOP("ChartCatalog", "Histogram of step times"), drawStepTimes,
         ChartScope::Total, OnTotals},
     {ChartKind::Memory, "memory", QT_TRANSLATE_NOOP("ChartCatalog", "Memory by purpose"),
         QT_TRANSLATE_NOOP("ChartCatalog",
             "Each node's memory for weights, gradients, optimizer state and activations"),
-        drawMemory, ChartScope::History, OnTotals, Capability::Memory},
+        drawMemory, ChartScope::History, OnTotals},
     {ChartKind::Schedule, "schedule", QT_TRANSLATE_NOOP("ChartCatalog", "Pipeline schedule"),
         QT_TRANSLATE_NOOP(
             "ChartCatalog", "The passes of each micro-batch in one step, and the bubble"),
         [](const ChartData& data, const ChartChoice&) {
             return withRunNames(scheduleFigure(allRunsOf(data), data.step), data.runs);
         },
-        ChartScope::OneStep, OnRows | OnStep, Capability::Prediction, splitsModel},
+        ChartScope::OneStep, OnRows | OnStep},
     {ChartKind::MemoryOverTime, "memory-over-time",
         QT_TRANSLATE_NOOP("ChartCatalog", "Memory over time"),
         QT_TRANSLATE_NOOP("ChartCatalog", "How each worker's memory changes during one step"),
         [](const ChartData& data, const ChartChoice&) {
             return withRunNames(memoryOverTimeFigure(allRunsOf(data), data.step), data.runs);
         },
-        ChartScope::OneStep, OnRows | OnStep, Capability::Memory,
-        [](ArchitectureKind kind) { return splitsModel(kind) || shardsState(kind); }},
+        ChartScope::OneStep, OnRows | OnStep},
     {ChartKind::Tried, "tried", QT_TRANSLATE_NOOP("ChartCatalog", "Tried"),
         QT_TRANSLATE_NOOP("ChartCatalog", "The epoch time of every run and change"),
         [](const ChartData& data, const ChartChoice&) {
@@ -279,7 +273,7 @@ void limitToSteps(
 } // namespace
 
 bool ChartInfo::appliesTo(const Scenario& scenario) const {
-    return (!needs || supports(scenario, *needs)) && (!suits || suits(executedKind(scenario)));
+    return chartCondition(id).holdsFor(scenario);
 }
 
 bool ChartInfo::isWorthOffering(const Scenario& scenario) const {
@@ -386,9 +380,10 @@ Figure makeFigure(ChartKind kind, const ChartData& unnamed, const ChartChoice& c
     data.runs = namedRuns(data,
         {.showsOnlyTime = kind == ChartKind::Waiting || kind == ChartKind::EpochHistory,
             .showsLearning = showsLearning(kind)});
-    Figure figure = !info.needs || supports(data.scenario, *info.needs)
+    const std::optional<Capability> needs = chartCondition(info.id).needs;
+    Figure figure = !needs || supports(data.scenario, *needs)
         ? info.draw(data, choice)
-        : Figure{.title = chartTitle(kind), .emptyText = lackText(data.scenario, *info.needs)};
+        : Figure{.title = chartTitle(kind), .emptyText = lackText(data.scenario, *needs)};
     if (info.scope == ChartScope::Sitting)
         return figure;
     if (!data.runs.empty() && figure.isEmpty())

@@ -69,8 +69,6 @@ struct ChartInfo {
     Figure (*draw)(const ChartData&, const ChartChoice&);
     ChartScope scope;
     int triggers; ///< of ChartTrigger
-    std::optional<Capability> needs;
-    bool (*suits)(ArchitectureKind) = nullptr; ///< whether menus offer it; null = always
 
     bool appliesTo(const Scenario&) const;
     /// Whether it applies, and would show more than a constant.
