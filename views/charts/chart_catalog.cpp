@@ -12,6 +12,7 @@
 #include "views/charts/live_epoch.h"
 #include "views/charts/memory_purpose_figure.h"
 #include "views/charts/run_figures.h"
+#include "views/charts/run_tab_figures.h"
 #include "views/charts/settings_caption.h"
 #include "views/charts/step_figures.h"
 #include "views/charts/tried_figure.h"
@@ -157,24 +158,24 @@ Figure drawTotals(const ChartData& data, const ChartChoice&) {
 constexpr std::array<ChartInfo, 19> rows{{
     {ChartKind::EpochTime, "epoch-time", QT_TRANSLATE_NOOP("ChartCatalog", "Epoch time"),
         QT_TRANSLATE_NOOP("ChartCatalog", "How the time changes with the number of workers"),
-        drawEpochTime, ChartScope::Settings, OnEpochTime | OnPhase},
+        drawEpochTime, ChartScope::Settings, OnEpochTime | OnPhase, nullptr, fitEpochTime},
     {ChartKind::Accuracy, "accuracy", QT_TRANSLATE_NOOP("ChartCatalog", "Accuracy"),
         QT_TRANSLATE_NOOP("ChartCatalog", "Fraction of test samples classified correctly"),
-        drawLearning<LearningQuantity::Accuracy>, ChartScope::History, OnRows},
+        drawLearning<LearningQuantity::Accuracy>, ChartScope::History, OnRows, accuracyOfSetups},
     {ChartKind::Loss, "loss", QT_TRANSLATE_NOOP("ChartCatalog", "Loss"),
         QT_TRANSLATE_NOOP("ChartCatalog", "Training and test loss"),
-        drawLearning<LearningQuantity::Loss>, ChartScope::History, OnRows},
+        drawLearning<LearningQuantity::Loss>, ChartScope::History, OnRows, lossOfSetups},
     {ChartKind::Waiting, "waiting", QT_TRANSLATE_NOOP("ChartCatalog", "Time per worker"),
         QT_TRANSLATE_NOOP(
             "ChartCatalog", "How long each node computes, sends and waits, and why it waits"),
-        drawWaiting, ChartScope::OnePhase, OnTotals | OnPhase},
+        drawWaiting, ChartScope::OnePhase, OnTotals | OnPhase, nullptr, fitWaiting},
     {ChartKind::EpochHistory, "epoch-history", QT_TRANSLATE_NOOP("ChartCatalog", "Epoch by epoch"),
         QT_TRANSLATE_NOOP("ChartCatalog", "Actual and predicted time of each epoch"),
         [](const ChartData& data, const ChartChoice&) {
             return data.runs.empty() ? epochHistoryFigure(displayedPhase(data), data.measurements)
                                      : epochHistoryFigure(data.runs, data.steps);
         },
-        ChartScope::History, OnEpochTime | OnPhase},
+        ChartScope::History, OnEpochTime | OnPhase, nullptr, fitEpochHistory},
     {ChartKind::Bytes, "bytes", QT_TRANSLATE_NOOP("ChartCatalog", "Bytes per node"),
         QT_TRANSLATE_NOOP(
             "ChartCatalog", "Bytes that each node sent, compared with the theoretical amount"),
@@ -184,7 +185,7 @@ constexpr std::array<ChartInfo, 19> rows{{
         [](const ChartData& data, const ChartChoice& choice) {
             return throughputFigure(data.store, data.totals, choice.throughput);
         },
-        ChartScope::History, OnRows | OnTotals},
+        ChartScope::History, OnRows | OnTotals | OnScaling, throughputOfSetups, fitThroughput},
     {ChartKind::Blame, "blame", QT_TRANSLATE_NOOP("ChartCatalog", "Who waits for whom"),
         QT_TRANSLATE_NOOP("ChartCatalog", "How long each node waited for each other node"),
         drawTotals<blameFigure>, ChartScope::Total, OnTotals},
@@ -219,7 +220,7 @@ constexpr std::array<ChartInfo, 19> rows{{
     {ChartKind::Memory, "memory", QT_TRANSLATE_NOOP("ChartCatalog", "Memory by purpose"),
         QT_TRANSLATE_NOOP("ChartCatalog",
             "Each node's memory for weights, gradients, optimizer state and activations"),
-        drawMemory, ChartScope::History, OnTotals},
+        drawMemory, ChartScope::History, OnTotals, memoryOfSetups, fitMemory},
     {ChartKind::Schedule, "schedule", QT_TRANSLATE_NOOP("ChartCatalog", "Pipeline schedule"),
         QT_TRANSLATE_NOOP(
             "ChartCatalog", "The passes of each micro-batch in one step, and the bubble"),

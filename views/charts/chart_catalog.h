@@ -13,6 +13,7 @@
 namespace ringside {
 
 class Measurements;
+class RunResults;
 class RunStore;
 class TriedLog;
 
@@ -49,6 +50,7 @@ enum ChartTrigger : std::uint8_t {
     OnPhase = 8, ///< another phase is displayed
     OnStep = 16, ///< another step is displayed
     OnAnswer = 32, ///< a simulated time or the price has come in
+    OnScaling = 64, ///< more of a transformer's throughput curves is known
 };
 
 /// What a chart's numbers describe, and so what its caption names.
@@ -61,6 +63,9 @@ enum class ChartScope : std::uint8_t {
     Sitting, ///< everything since the GUI was opened; no run file has that
 };
 
+/// The space that a chart has on the Run tab.
+enum class PanelSize : std::uint8_t { Normal, Enlarged };
+
 struct ChartInfo {
     ChartKind kind;
     const char* id; ///< word in commands, settings and recipes: "epoch-time"
@@ -69,6 +74,10 @@ struct ChartInfo {
     Figure (*draw)(const ChartData&, const ChartChoice&);
     ChartScope scope;
     int triggers; ///< of ChartTrigger
+    /// On the Run tab, a figure of the setup and its rivals may replace that of the run.
+    std::optional<Figure> (*drawSetups)(RunResults&, const ChartChoice&) = nullptr;
+    /// Shortens the figure for its panel there. Exports have the whole figure.
+    void (*fitToPanel)(Figure&, RunResults&, PanelSize) = nullptr;
 
     bool appliesTo(const Scenario&) const;
     /// Whether it applies, and would show more than a constant.
@@ -137,6 +146,11 @@ std::vector<OfferedChart> offeredCharts(const std::vector<Scenario>&);
 
 /// Draws up a chart, with the subjects and the source for its export.
 Figure makeFigure(ChartKind kind, const ChartData& data, const ChartChoice& choice);
+struct RunTabFigure {
+    Figure whole, onScreen;
+};
+/// A chart of the Run tab. It may start background work; see RunResults::outdated().
+RunTabFigure makeFigure(ChartKind, RunResults&, const ChartChoice&, PanelSize);
 /// ChartData::runs, each with a name.
 ChartRuns namedRuns(const ChartData&, const NamingOptions&);
 /// "steps 5 to 20"

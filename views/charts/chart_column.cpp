@@ -1,15 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/charts/chart_column.h"
 
-#include "views/charts/live_epoch.h"
-#include "views/charts/memory_purpose_figure.h"
-#include "views/charts/price_chart.h"
 #include "views/charts/tried_panel.h"
 #include "views/figure/chart_panel.h"
-#include "views/figure/log_axis.h"
-#include "views/portable/scenario/architecture_options.h"
-#include "views/portable/words/catalog_words.h"
-#include "views/portable/words/number_text.h"
 #include "views/session/measurements.h"
 #include "views/session/session.h"
 #include "views/theme/system_font.h"
@@ -23,7 +16,6 @@
 
 #include <algorithm>
 #include <cmath>
-#include <iterator>
 #include <utility>
 
 namespace ringside {
@@ -35,18 +27,6 @@ constexpr int betweenPanelsMs = 5; ///< the window breathes between two charts
 constexpr int chartGap = 6;
 constexpr int minColumnWidth = 330;
 constexpr int minPanelHeight = 150;
-
-/// For the small panel below the chart of epoch times, which has the same readout.
-void shortenEpochHistory(Figure& figure) {
-    figure.note.clear();
-    figure.legend.clear();
-    figure.x.title.clear();
-    if (figure.series.size() > 1)
-        figure.subtitle
-            = ChartColumn::tr("dashed: %1").arg(figure.series[figure.series.size() - 2].name);
-    for (FigureSeries& series : figure.series)
-        series.endLabel.clear();
-}
 
 } // namespace
 
@@ -88,8 +68,6 @@ ChartColumn::ChartColumn(RunResults& results, QWidget* parent)
     m_timer.setSingleShot(true);
     connect(&m_timer, &QTimer::timeout, this, &ChartColumn::drawNext);
     connect(&results, &RunResults::outdated, this, &ChartColumn::invalidate);
-    connect(&m_scaling, &ScalingChart::changed, this, [this] { wanted({ChartKind::Throughput}); });
-    connect(&m_scaling, &ScalingChart::changed, this, &ChartColumn::dataChanged);
     connect(&results, &RunResults::changed, this, &ChartColumn::onResultsChanged);
     connect(&m_session, &Session::runReplaced, this, &ChartColumn::arrange);
     connect(&m_session, &Session::scenarioChanged, this, &ChartColumn::arrange);
@@ -121,26 +99,6 @@ bool ChartColumn::showsTransformer() const {
     return supports(m_session.scenario(), Capability::GpuCosts);
 }
 
-std::optional<Figure> ChartColumn::comparisonFigure(ChartKind kind) {
-    const ComparedSetup& setup = *m_results.tried().shownSetup();
-    if (supports(setup.scenario, Capability::GpuCosts) && kind == ChartKind::Throughput)
-        return m_scaling.figure(setup);
-    if (supports(setup.scenario, Capability::GpuCosts) && kind == ChartKind::Memory
-        && validate(setup.scenario).empty()) {
-        std::vector<Scenario> tried;
-        for (const TriedRow& row : m_results.tried().listedRows())
-            tried.push_back(row.phase.scenario);
-        if (setup.baseline)
-            tried.push_back(setup.baseline->scenario);
-        return layoutMemoryFigure(tried, setup.scenario);
-    }
-    if (!m_results.answer().baseline)
-        return std::nullopt;
-    if (kind == learningChart())
-        return pairLearningFigure(m_results.price(), m_results.answer(), m_choice.clock);
-    return kind == ChartKind::Memory ? pairMemoryFigure(m_results.price()) : std::nullopt;
-}
-
 ChartChoice ChartColumn::choice() const {
     ChartChoice chosen = drawingChoice();
     chosen.requests = m_results.curveRequests();
@@ -151,12 +109,6 @@ ChartChoice ChartColumn::drawingChoice() const {
     ChartChoice chosen = m_choice;
     chosen.equation = m_results.showsEquation();
     return chosen;
-}
-
-Figure ChartColumn::waiting() const {
-    const RunStore& store = m_session.store();
-    return waitingFigure(store, m_results.showsRun() ? m_results.totals().get() : nullptr,
-        store.phaseOf(m_results.step()));
 }
 
 /// The newest run behind a dot of the curves.
@@ -298,73 +250,14 @@ void ChartColumn::wanted(std::initializer_list<ChartKind> kinds) {
         m_timer.start(redrawIntervalMs);
 }
 
-/// Solid curves with their names, and of the legend only what is unusual.
-void ChartColumn::showOnScreen(Figure& epochTimes, const ShownPhase& phase) const {
-    epochTimes.title = chartTitle(ChartKind::EpochTime); // the header has no room for more
-    if (!epochTimes.labelsAtEnds)
-        return;
-    epochTimes.subtitle = m_results.curves().caption.join(QStringLiteral(", "));
-    for (FigureSeries& series : epochTimes.series)
-        if (series.line == Qt::DashLine)
-            series.line = Qt::SolidLine;
-    for (FigureLegend& entry : epochTimes.legend)
-        if (entry.line == Qt::DashLine)
-            entry = {tr("lines: %1").arg(entry.word)};
-        else if (entry.marker != Marker::None && entry.filling != MarkerFilling::None)
-            entry = {entry.filling == MarkerFilling::Half ? tr("half filled: %1").arg(entry.word)
-                                                          : tr("points: %1").arg(entry.word)};
-    const QString readout = epochReadout(phase, m_results.measurements());
-    if (showsEmulatedResult()) // its label says that the points equal the model
-        epochTimes.note.clear();
-    else if (!readout.isEmpty() && !m_results.tried().illustrated())
-        epochTimes.note = readout;
-    if (needsLogY(epochTimes))
-        epochTimes = withLogY(std::move(epochTimes));
-}
-
-bool ChartColumn::showsEmulatedResult() const {
-    const RunStore& store = m_session.store();
-    if (const TriedRow* saved = store.empty() ? m_results.tried().displayed() : nullptr)
-        return saved->kind == RunKind::Emulated && !saved->phase.isDisrupted()
-            && supports(saved->phase.scenario, Capability::BuiltInMessages);
-    return m_results.showsRun() && store.run() && store.run()->kind == RunKind::Emulated
-        && supports(store.scenario(), Capability::BuiltInMessages)
-        && !store.phases()[store.phaseOf(m_results.step())].isDisrupted();
-}
-
 void ChartColumn::draw(ChartKind kind) {
-    static const RunStore noRun;
     ChartPanel* shown = m_panels[kind];
-    std::vector<ArchitectureKind> learningCurves = relevantArchitectures(m_session.scenario());
-    std::ranges::transform(
-        m_results.curves().lines, std::back_inserter(learningCurves), &EpochCurves::Line::kind);
-    const ChartData input{m_session.scenario(), m_results.showsRun() ? m_session.store() : noRun,
-        m_results.measurements(), m_results.showsRun() ? m_results.totals().get() : nullptr,
-        learningCurves, {}, m_results.step(), true, &m_results.tried(), {}, &m_results.curves()};
-    std::optional<Figure> compared = comparisonFigure(kind);
-    Figure figure = compared ? *std::move(compared) : makeFigure(kind, input, drawingChoice());
-    figure.headline.clear(); // which would replace the axes
-    const bool isScaling = kind == ChartKind::Throughput && showsTransformer();
-    const Figure whole = isScaling ? m_scaling.exportedFigure() : figure;
-    if (isScaling) { // the panel is too low for the title of this axis
-        figure.subtitle = throughputUnit(m_session.scenario());
-        figure.y.label.clear();
-        figure.y.title.clear();
-    }
-    if (kind == ChartKind::Memory && showsTransformer()) { // each bar ends with its amount
-        figure.x.label.clear();
-        figure.x.title.clear();
-    }
+    const RunTabFigure figure = makeFigure(kind, m_results, drawingChoice(),
+        shown->isEnlarged() ? PanelSize::Enlarged : PanelSize::Normal);
+    shown->setWhole(figure.whole);
+    shown->setFigure(figure.onScreen);
     if (kind == ChartKind::EpochTime)
-        showOnScreen(figure, {input.store, input.totals, input.store.phaseOf(m_results.step())});
-    if (kind == ChartKind::EpochHistory && !shown->isEnlarged() && shown->isAncestorOf(m_tabs))
-        shortenEpochHistory(figure);
-    if (kind == ChartKind::Waiting && !shown->isEnlarged())
-        figure = withoutCauses(figure);
-    shown->setWhole(whole);
-    shown->setFigure(figure);
-    if (kind == ChartKind::EpochTime)
-        m_measure->setVisible(showsEmulatedResult());
+        m_measure->setVisible(m_results.showsEmulatedResult());
     m_due.erase(kind);
 }
 

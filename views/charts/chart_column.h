@@ -3,7 +3,6 @@
 
 #include "views/charts/chart_catalog.h"
 #include "views/charts/run_results.h"
-#include "views/charts/scaling_chart.h"
 #include "views/portable/theme/theme.h"
 
 #include <QTimer>
@@ -63,8 +62,6 @@ public:
     void setLargeText(bool large);
     /// With the curves that are shown.
     ChartChoice choice() const;
-    /// Of the displayed phase; see waitingFigure().
-    Figure waiting() const;
 
 signals:
     void openChartsChanged();
@@ -87,8 +84,6 @@ private:
     void onResultsChanged();
     /// The learning curves of the pair need training, even if its price does not.
     void requestPairCurves();
-    /// The chart of the displayed result and its rivals, where it replaces that of the run.
-    std::optional<Figure> comparisonFigure(ChartKind kind);
     /// A transformer's charts of memory and throughput are about setups, and need no run.
     bool showsTransformer() const;
     /// choice() without the curves, which the results keep.
@@ -106,8 +101,6 @@ private:
     void addOptionMenus(ChartKind kind, ChartPanel* chart);
     void fillCurves(QMenu* menu);
     void explainPoint(ArchitectureKind, int workers, int variant);
-    bool showsEmulatedResult() const;
-    void showOnScreen(Figure& epochTimes, const ShownPhase&) const;
     void makeChooser();
     ChartPanel* makePanel(ChartKind kind);
     /// Creates, removes and places the panels.
@@ -123,7 +116,6 @@ private:
     RunResults& m_results;
     const Session& m_session;
     ChartChoice m_choice;
-    ScalingChart m_scaling;
     Theme m_theme = Theme::light();
 
     QString m_shownAnswer; ///< the headline and the price when the charts last heard of them

@@ -54,6 +54,7 @@ RunResults::RunResults(const RunModel& run, const Measurements& measurements)
     const Session& session = m_session;
     connect(&run, &RunModel::totalsChanged, this, &RunResults::updateTried);
     connect(&m_answers, &AnswerModel::changed, this, [this] { publish(OnAnswer); });
+    connect(&m_scaling, &ScalingChart::changed, this, [this] { emit outdated(OnScaling); });
     connect(&session, &Session::runLeaves, this, &RunResults::updateTried);
     connect(&session, &Session::runReplaced, this, &RunResults::beginRun);
     connect(&session, &Session::scenarioChanged, this, &RunResults::onSetupChanged);
@@ -99,6 +100,21 @@ std::optional<ModelInput> RunResults::modelInput() const {
     return illustrated
         ? simulationInput(*illustrated)
         : modelInputOfPhase(store, store.phases()[store.phaseOf(m_step)], m_measurements);
+}
+
+Figure RunResults::waiting() const {
+    const RunStore& store = m_session.store();
+    return waitingFigure(store, showsRun() ? totals().get() : nullptr, store.phaseOf(m_step));
+}
+
+bool RunResults::showsEmulatedResult() const {
+    const RunStore& store = m_session.store();
+    if (const TriedRow* saved = store.empty() ? tried().displayed() : nullptr)
+        return saved->kind == RunKind::Emulated && !saved->phase.isDisrupted()
+            && supports(saved->phase.scenario, Capability::BuiltInMessages);
+    return showsRun() && store.run() && store.run()->kind == RunKind::Emulated
+        && supports(store.scenario(), Capability::BuiltInMessages)
+        && !store.phases()[store.phaseOf(step())].isDisrupted();
 }
 
 CurveRequests RunResults::curveRequests() const {

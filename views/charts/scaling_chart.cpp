@@ -9,7 +9,7 @@ ScalingChart::ScalingChart() {
     connect(&m_job, &LatestJob::changed, this, &ScalingChart::changed);
 }
 
-Figure ScalingChart::figure(const ComparedSetup& setup) {
+void ScalingChart::setSetup(const ComparedSetup& setup) {
     const WhatIfQuestion question{.request = WhatIfRequest(setupOfCurves(setup.request), 0),
         .result = WhatIfResult::Throughput};
     const AdjustedSetup own = question.request.adjusted();
@@ -17,14 +17,20 @@ Figure ScalingChart::figure(const ComparedSetup& setup) {
         m_job.cancel();
         m_curves.reset();
         m_question.reset();
-        return {.title = resultName(question.result)};
+        return;
     }
     if (!m_question || (question != *m_question && !haveSameCurves(question, *m_question)))
         computeWhatIfCurves(question, m_job, m_curves);
     m_question = question;
     m_own = own.setup;
+}
+
+Figure ScalingChart::figure() const {
+    if (!m_question)
+        return {.title = resultName(WhatIfResult::Throughput)};
     const CurveAnalysis noFindings;
-    Figure figure = whatIfFigure({question, m_own, m_curves ? &*m_curves : nullptr, &noFindings});
+    Figure figure
+        = whatIfFigure({*m_question, m_own, m_curves ? &*m_curves : nullptr, &noFindings});
     figure.labelsAtEnds = true;
     if (!m_curves)
         figure.emptyText = tr("Computing …");

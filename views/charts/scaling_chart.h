@@ -12,9 +12,10 @@ class ScalingChart : public QObject {
 public:
     ScalingChart();
 
-    /// As far as it is known. Starts computing the curves if the setup has others.
-    Figure figure(const ComparedSetup&);
-    /// The last figure() for a file.
+    /// Starts computing the curves if the setup has others.
+    void setSetup(const ComparedSetup&);
+    /// As far as they are known.
+    Figure figure() const;
     Figure exportedFigure() const;
 
 signals:

@@ -134,7 +134,7 @@ void RunPage::placePlayback() {
 /// The animation's key leaves out what the displayed phase does not have.
 void RunPage::showPhase() {
     const RunStore& store = m_bench.session.store();
-    m_waiting->setFigure(m_charts->waiting(), store.scenario().cluster.workers,
+    m_waiting->setFigure(m_bench.results.waiting(), store.scenario().cluster.workers,
         store.phases()[store.phaseOf(m_bench.results.step())].disruptions);
     const RunTotalsPointer& totals = m_bench.results.totals();
     const std::size_t index = store.phaseOf(m_bench.results.step());

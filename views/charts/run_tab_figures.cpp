@@ -1,0 +1,153 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "views/charts/run_tab_figures.h"
+
+#include "views/charts/live_epoch.h"
+#include "views/charts/memory_purpose_figure.h"
+#include "views/charts/price_chart.h"
+#include "views/charts/run_results.h"
+#include "views/figure/log_axis.h"
+#include "views/portable/scenario/architecture_options.h"
+#include "views/portable/words/catalog_words.h"
+#include "views/portable/words/number_text.h"
+
+#include <QCoreApplication>
+
+#include <utility>
+
+namespace ringside {
+
+namespace {
+
+struct RunTabFigureText {
+    Q_DECLARE_TR_FUNCTIONS(RunTabFigure)
+};
+
+ChartData runTabData(RunResults& results) {
+    static const RunStore noRun;
+    const Session& session = results.session();
+    ChartData data{.scenario = session.scenario(),
+        .store = results.showsRun() ? session.store() : noRun,
+        .measurements = results.measurements(),
+        .totals = results.showsRun() ? results.totals().get() : nullptr,
+        .learningCurves = relevantArchitectures(session.scenario()),
+        .step = results.step(),
+        .onScreen = true,
+        .tried = &results.tried(),
+        .curves = &results.curves()};
+    for (const EpochCurves::Line& line : data.curves->lines)
+        data.learningCurves.push_back(line.kind);
+    return data;
+}
+
+/// Its charts of memory and throughput are about setups, and need no run.
+bool hasTransformerSetup(const RunResults& results) {
+    return supports(results.tried().shownSetup()->scenario, Capability::GpuCosts);
+}
+
+} // namespace
+
+RunTabFigure makeFigure(
+    ChartKind kind, RunResults& results, const ChartChoice& choice, PanelSize size) {
+    const ChartInfo& info = chartInfo(kind);
+    std::optional<Figure> setups
+        = info.drawSetups ? info.drawSetups(results, choice) : std::nullopt;
+    RunTabFigure figure{
+        setups ? *std::move(setups) : makeFigure(kind, runTabData(results), choice)};
+    figure.whole.headline.clear(); // which would replace the axes
+    figure.onScreen = figure.whole;
+    if (info.fitToPanel)
+        info.fitToPanel(figure.onScreen, results, size);
+    return figure;
+}
+
+std::optional<Figure> accuracyOfSetups(RunResults& results, const ChartChoice& choice) {
+    return isRegression(results.session().scenario())
+        ? std::nullopt
+        : pairLearningFigure(results.price(), results.answer(), choice.clock);
+}
+
+std::optional<Figure> lossOfSetups(RunResults& results, const ChartChoice& choice) {
+    return isRegression(results.session().scenario())
+        ? pairLearningFigure(results.price(), results.answer(), choice.clock)
+        : std::nullopt;
+}
+
+std::optional<Figure> memoryOfSetups(RunResults& results, const ChartChoice&) {
+    const ComparedSetup& setup = *results.tried().shownSetup();
+    if (!hasTransformerSetup(results) || !validate(setup.scenario).empty())
+        return results.answer().baseline ? pairMemoryFigure(results.price()) : std::nullopt;
+    std::vector<Scenario> tried;
+    for (const TriedRow& row : results.tried().listedRows())
+        tried.push_back(row.phase.scenario);
+    if (setup.baseline)
+        tried.push_back(setup.baseline->scenario);
+    return layoutMemoryFigure(tried, setup.scenario);
+}
+
+std::optional<Figure> throughputOfSetups(RunResults& results, const ChartChoice&) {
+    if (!hasTransformerSetup(results))
+        return std::nullopt;
+    results.scaling().setSetup(*results.tried().shownSetup());
+    return results.scaling().exportedFigure();
+}
+
+/// Solid curves with their names, and of the legend only what is unusual.
+void fitEpochTime(Figure& figure, RunResults& results, PanelSize) {
+    figure.title = chartTitle(ChartKind::EpochTime); // the header has no room for more
+    if (!figure.labelsAtEnds)
+        return;
+    figure.subtitle = results.curves().caption.join(QStringLiteral(", "));
+    for (FigureSeries& series : figure.series)
+        if (series.line == Qt::DashLine)
+            series.line = Qt::SolidLine;
+    for (FigureLegend& entry : figure.legend)
+        if (entry.line == Qt::DashLine)
+            entry = {RunTabFigureText::tr("lines: %1").arg(entry.word)};
+        else if (entry.marker != Marker::None && entry.filling != MarkerFilling::None)
+            entry = {entry.filling == MarkerFilling::Half
+                    ? RunTabFigureText::tr("half filled: %1").arg(entry.word)
+                    : RunTabFigureText::tr("points: %1").arg(entry.word)};
+    const ChartData data = runTabData(results);
+    const QString readout = epochReadout(
+        {data.store, data.totals, data.store.phaseOf(data.step)}, results.measurements());
+    if (results.showsEmulatedResult()) // its label says that the points equal the model
+        figure.note.clear();
+    else if (!readout.isEmpty() && !results.tried().illustrated())
+        figure.note = readout;
+    if (needsLogY(figure))
+        figure = withLogY(std::move(figure));
+}
+
+/// For the small panel below the chart of epoch times, which has the same readout.
+void fitEpochHistory(Figure& figure, RunResults&, PanelSize size) {
+    if (size == PanelSize::Enlarged)
+        return;
+    figure.note.clear();
+    figure.legend.clear();
+    figure.x.title.clear();
+    if (figure.series.size() > 1)
+        figure.subtitle
+            = RunTabFigureText::tr("dashed: %1").arg(figure.series[figure.series.size() - 2].name);
+    for (FigureSeries& series : figure.series)
+        series.endLabel.clear();
+}
+
+void fitMemory(Figure& figure, RunResults& results, PanelSize) {
+    if (hasTransformerSetup(results)) // each bar ends with its amount
+        figure.x.label = figure.x.title = QString();
+}
+
+void fitThroughput(Figure& figure, RunResults& results, PanelSize) {
+    if (!hasTransformerSetup(results))
+        return;
+    figure = results.scaling().figure();
+    figure.subtitle = throughputUnit(results.session().scenario());
+    figure.y.label = figure.y.title = QString(); // the panel is too low for them
+}
+
+void fitWaiting(Figure& figure, RunResults&, PanelSize size) {
+    if (size != PanelSize::Enlarged)
+        figure = withoutCauses(figure);
+}
+
+} // namespace ringside
