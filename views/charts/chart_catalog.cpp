@@ -97,6 +97,9 @@ Figure drawEpochTime(const ChartData& data, const ChartChoice& choice) {
     const EpochCurves requested
         = data.curves ? EpochCurves() : curvesOfRequests(choice.requests, data.measurements);
     const EpochCurves& curves = data.curves ? *data.curves : requested;
+    if (curves.lines.empty() && data.tried
+        && !data.tried->shownSetup()->request.adapted().errors.empty())
+        return {.emptyText = ChartCatalogText::tr("The curves appear when the setup is valid.")};
     if (!curves.lines.empty())
         clearPlans(displayed);
     Figure figure = !curves.lines.empty()

@@ -5,6 +5,7 @@
 #include "views/charts/run_figures.h"
 #include "views/figure/figure_fit.h"
 #include "views/figure/figure_markers.h"
+#include "views/portable/charts/baseline_curve.h"
 #include "views/portable/moment/run_store.h"
 #include "views/portable/moment/stage_words.h"
 #include "views/portable/words/number_text.h"
@@ -12,10 +13,14 @@
 #include <QCoreApplication>
 
 #include <algorithm>
+#include <set>
+#include <utility>
 
 namespace ringside {
 
 namespace {
+
+constexpr int variantColourCount = 5; ///< see Figure::fixedStyles
 
 struct ChartRunText {
     Q_DECLARE_TR_FUNCTIONS(Comparison)
@@ -69,6 +74,28 @@ void addRunCurve(Figure& figure, const ChartRun& run, const QList<QPointF>& poin
         .marker = points.size() > maxMarkers ? Marker::None : markerOf(kind),
         .points = points});
     figure.keyed = true;
+}
+
+void useSetupColours(Figure& figure, const ChartRuns& runs) {
+    if (std::exchange(figure.fixedStyles, true))
+        return;
+    for (FigureSeries& series : figure.series) {
+        std::set<int> variants;
+        bool areDistinct = true;
+        int own = 0;
+        for (const ChartRun& run : runs) {
+            if (run.store->scenario().architecture.kind != series.architecture)
+                continue;
+            const int variant = colourOfSetup(run.store->scenario()).variant;
+            if (variants.empty() || run.name == series.name)
+                own = variant;
+            areDistinct &= variants.insert(variant % variantColourCount).second;
+        }
+        if (areDistinct) {
+            series.variant = own;
+            series.shade = series.shades = 0;
+        }
+    }
 }
 
 Figure epochHistoryFigure(const ChartRuns& runs, std::optional<StepRange> steps) {

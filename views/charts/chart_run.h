@@ -37,6 +37,9 @@ QString phaseWords(const ComparedPhase&);
 void markPhase(Figure&, const ChartRun&, LearningClock, double shift);
 /// Adds a run's curve, with a line style of its own. Does nothing without points.
 void addRunCurve(Figure&, const ChartRun&, const QList<QPointF>& points);
+/// Gives the curves of these runs the colours that their setups have in the GUI; see
+/// colourOfSetup(). Runs that would then look alike keep their shades.
+void useSetupColours(Figure&, const ChartRuns&);
 
 /// The parts of a mean step, one bar per run; with `perWorker`, also one per worker of a small run.
 Figure breakdownFigure(const ChartRuns&, bool perWorker);

@@ -57,6 +57,8 @@ RunTabFigure makeFigure(
     figure.onScreen = figure.whole;
     if (info.fitToPanel)
         info.fitToPanel(figure.onScreen, results, size);
+    if (info.scope == ChartScope::History)
+        useSetupColours(figure.onScreen, {{.store = &results.session().store()}});
     return figure;
 }
 

@@ -6,6 +6,8 @@
 #include "engine/scenario/transformer/transformer_memory.h"
 #include "engine/scenario/workload.h"
 #include "views/charts/run_figures.h"
+#include "views/portable/charts/baseline_curve.h"
+#include "views/portable/scenario/architecture_options.h"
 #include "views/portable/scenario/source_text.h"
 #include "views/portable/whatif/conclusion_text.h"
 #include "views/portable/whatif/curve_axes.h"
@@ -38,7 +40,6 @@ public:
     Figure build();
 
 private:
-    FigureSeries seriesOf(const Rival&) const;
     QString valueText(double value) const {
         return resultText(m_result, m_data.own.scenario, value);
     }
@@ -58,8 +59,8 @@ private:
     std::vector<std::size_t> m_missed; ///< series whose points belong at the top
 };
 
-FigureSeries WhatIfFigureBuilder::seriesOf(const Rival& rival) const {
-    return {.architecture = rival.kind, .variant = rival.variant()};
+FigureSeries seriesOfCurve(const WhatIfCurves& curves, const Curve& curve) {
+    return {.architecture = curve.rival.kind, .variant = curveVariant(curves, curve)};
 }
 
 /// One series for each stretch of points that are equally certain.
@@ -77,7 +78,7 @@ void WhatIfFigureBuilder::addCurve(
         const bool isCertain = isComparable(point, m_result);
         if (m_figure.series.size() == first
             || isCertain != (m_figure.series.back().line == Qt::SolidLine)) {
-            FigureSeries next = seriesOf(curve.rival);
+            FigureSeries next = seriesOfCurve(curves, curve);
             next.name = isPrevious ? tr("%1, before").arg(name)
                 : isCertain        ? name
                 : point.fits       ? tr("%1, approximate").arg(name)
@@ -106,7 +107,7 @@ void WhatIfFigureBuilder::addCurve(
 
 /// The line of a trained curve gets markers with the intervals of the seeds.
 void WhatIfFigureBuilder::addTrainedPoints(const Curve& curve) {
-    FigureSeries missed = seriesOf(curve.rival);
+    FigureSeries missed = seriesOfCurve(*m_data.curves, curve);
     missed.name = tr("%1, target not reached").arg(curve.name);
     missed.line = Qt::NoPen;
     missed.marker = Marker::Saltire;
@@ -139,7 +140,7 @@ void WhatIfFigureBuilder::addTrainedPoints(const Curve& curve) {
 
 void WhatIfFigureBuilder::addRuns() {
     for (const Curve& curve : m_data.curves->curves) {
-        FigureSeries dots = seriesOf(curve.rival);
+        FigureSeries dots = seriesOfCurve(*m_data.curves, curve);
         dots.line = Qt::NoPen;
         dots.marker = markerOf(curve.rival.kind);
         for (const CurveRuns& dot : m_data.runs) {
@@ -320,6 +321,7 @@ void WhatIfFigureBuilder::describe() {
 
 Figure WhatIfFigureBuilder::build() {
     m_figure.title = resultTitle(m_result, m_data.target);
+    m_figure.fixedStyles = true;
     if (m_data.previous)
         for (const Curve& curve : m_data.previous->curves)
             addCurve(*m_data.previous, curve, true);
@@ -347,6 +349,18 @@ QString resultTitle(WhatIfResult result, double target) {
     return result == WhatIfResult::TimeToTarget
         ? QCoreApplication::translate("WhatIfFigure", "Time to %1 accuracy").arg(shareText(target))
         : resultName(result);
+}
+
+int curveVariant(const WhatIfCurves& curves, const Curve& curve) {
+    if (curve.points.empty())
+        return curve.rival.variant();
+    const double cursor
+        = std::min(sliderValue(curves.axis, curves.own), curve.points.rbegin()->first);
+    const Scenario& setup = curve.points.lower_bound(cursor)->second.setup.scenario;
+    const std::vector<ArchitectureOption> options = mainOptions(setup);
+    const bool variesOption
+        = !options.empty() && std::string_view(options.front().path) == infoOf(curves.axis).path;
+    return curve.rival.variant() + (variesOption ? 0 : colourOfSetup(setup).variant);
 }
 
 Figure whatIfFigure(const WhatIfChartData& data) {

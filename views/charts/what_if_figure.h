@@ -20,6 +20,8 @@ struct WhatIfChartData {
 
 /// "Epoch time", "Time to 75 % accuracy".
 QString resultTitle(WhatIfResult, double target);
+/// Its FigureSeries::variant, which gives it the colour that its setup has on the other tabs.
+int curveVariant(const WhatIfCurves&, const Curve&);
 /// Lines are the model, and markers are runs. The finding nearest to the cursor is marked.
 Figure whatIfFigure(const WhatIfChartData&);
 

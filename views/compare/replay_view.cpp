@@ -225,6 +225,7 @@ Figure ReplayView::figureOf(OfferedChart chart) const {
             .measurements = m_comparison.measurements(),
             .runs = runs},
         {.clock = chart.clock, .target = m_target});
+    useSetupColours(figure, runs);
     if (chart.clock == LearningClock::Epochs)
         figure.title = tr("%1 against epochs").arg(figure.title);
     return figure;

@@ -226,10 +226,12 @@ void CurvesPage::comparePoint(const ChartPoint& point) {
         return;
     const double value = sliderValueAt(point.x);
     const std::vector<Curve> curves = unevaluatedCurves(m_model.question(), {value}).curves;
-    for (const Curve& curve : curves)
-        if (curve.rival.kind == point.architecture && curve.rival.variant() == point.variant
-            && !curve.points.empty())
-            emit compareWanted(curve.points.begin()->second.setup.scenario);
+    for (const Curve& drawn : m_model.curves()->curves)
+        if (const auto curve = std::ranges::find(curves, drawn.rival, &Curve::rival);
+            drawn.rival.kind == point.architecture
+            && curveVariant(*m_model.curves(), drawn) == point.variant && curve != curves.end()
+            && !curve->points.empty())
+            return emit compareWanted(curve->points.begin()->second.setup.scenario);
 }
 
 void CurvesPage::openRun(ArchitectureKind kind, double position) {

@@ -1,4 +1,5 @@
 ringside_test(charts)
+ringside_test(run_tab_figures)
 ringside_test(memory_purpose)
 ringside_test(step_figures LINK engine-simulated)
 ringside_test(phase_charts LINK recorded-run LABELS slow)
