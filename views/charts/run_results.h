@@ -59,7 +59,7 @@ public:
     bool showsEquation() const { return m_showsEquation; }
     void setCurves(const CurveSelection&, bool showsEquation);
 
-    SavedList savedList() const { return {m_tried.distinctRows(), m_selection, m_showsEquation}; }
+    SavedList savedList() const { return {m_tried.savedRows(), m_selection, m_showsEquation}; }
     /// Its rows go before the present ones, or replace them.
     void restoreList(SavedList, bool replaces = false);
 

@@ -222,9 +222,11 @@ const TriedRow* TriedLog::phaseBefore(const TriedRow& row) const {
     return before;
 }
 
-std::vector<TriedRow> TriedLog::distinctRows() const {
+std::vector<TriedRow> TriedLog::distinctRows(bool needsResult) const {
     std::vector<TriedRow> listed;
     for (const TriedRow& row : m_rows) {
+        if (needsResult && !hasResult(row))
+            continue;
         const auto earlier = std::ranges::find_if(
             listed, [&row](const TriedRow& other) { return repeats(other, row); });
         if (earlier != listed.end() && earlier->isDisplayed)
@@ -237,7 +239,7 @@ std::vector<TriedRow> TriedLog::distinctRows() const {
 }
 
 std::vector<TriedRow> TriedLog::listedRows() const {
-    std::vector<TriedRow> listed = distinctRows();
+    std::vector<TriedRow> listed = distinctRows(false);
     std::erase_if(listed, [&shown = shownSetup()->scenario](const TriedRow& row) {
         return !haveSameWorkload(row.phase.scenario, shown);
     });

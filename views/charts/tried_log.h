@@ -79,10 +79,9 @@ public:
     void clear();
 
     const std::vector<TriedRow>& rows() const { return m_rows; }
-    /// With their shown times. Of rows that can only repeat each other, it has the displayed one or
-    /// else the latest.
-    std::vector<TriedRow> distinctRows() const;
-    /// Those of the workload on screen.
+    /// The distinct rows that have a result, so a repeat replaces a row only once it has one.
+    std::vector<TriedRow> savedRows() const { return distinctRows(true); }
+    /// The distinct rows of the workload on screen.
     std::vector<TriedRow> listedRows() const;
     const TriedRow* displayed() const;
     /// The latest other time of a setup that cannot be simulated. Measured times are kept apart.
@@ -93,6 +92,9 @@ public:
 private:
     using SetupPointer = std::shared_ptr<const ComparedSetup>;
 
+    /// With their shown times. Of rows that can only repeat each other, it has the displayed one or
+    /// else the latest.
+    std::vector<TriedRow> distinctRows(bool needsResult) const;
     Phase describedPhase(const RunStore&, std::size_t index) const;
     SetupPointer setupOf(const Phase&, std::size_t index, const Measurements&);
     TriedRow rowOf(const Phase&, std::size_t index, RunKind) const;

@@ -94,6 +94,25 @@ private slots:
         QCOMPARE(last.setup->baseline.value_or(Baseline()).scenario.cluster.workers, 4);
     }
 
+    void aRepeatWithoutAResultKeepsTheSavedRow() {
+        const Scenario scenario = eightWorkers(ArchitectureKind::Ring, 1);
+        addRun(scenario);
+        TriedWriter writer;
+        const std::string saved = writer.text({m_log.savedRows()}, {});
+        QCOMPARE(readSavedList(saved).rows.size(), 1U);
+        RunStore repeat;
+        repeat.begin(scenario);
+        RunBatch head;
+        head.run = m_store.run();
+        repeat.append(head);
+        m_log.endRun();
+        m_log.update("repeat.ringside", repeat, {}, m_measurements);
+        m_log.display(repeat, 0, m_measurements);
+        QCOMPARE(m_log.listedRows().size(), 1U);
+        QVERIFY(!m_log.listedRows()[0].seconds);
+        QCOMPARE(writer.text({m_log.savedRows()}, saved), saved);
+    }
+
     void aDamagedRowIsRefused() {
         const QString path = sourcePath("tests/compat/releases/44e9bb04/tried.json");
         const QString text = QString::fromStdString(fileText(path.toStdString(), 1 << 20));
