@@ -110,8 +110,9 @@ void FileMenu::fillRecent() {
     m_recent->clear();
     const QStringList files = m_bench.settings.recentFiles();
     for (const QString& path : files) {
-        QAction* action = m_recent->addAction(
-            QFileInfo(path).fileName(), this, [this, path] { m_opener->open({path}); });
+        QAction* action
+            = m_recent->addAction(QFileInfo(path).fileName().replace(u'&', QStringLiteral("&&")),
+                this, [this, path] { m_opener->open({path}); });
         action->setToolTip(path);
         action->setStatusTip(path);
     }

@@ -55,7 +55,7 @@ private slots:
 
     /// Also when it was opened from another folder, by a relative path.
     void whatWasOpenedIsFoundAgain() {
-        const QString file = m_folder.filePath("mine.json");
+        const QString file = m_folder.filePath("R&D.json");
         QFile scenario(file);
         QVERIFY(scenario.open(QIODevice::WriteOnly) && scenario.write("{}") > 0);
         scenario.close();
@@ -72,6 +72,7 @@ private slots:
                     recent = menu;
                 }
         QVERIFY(entry && entry->isEnabled());
+        QCOMPARE(entry->iconText(), "R&D.json"); // the text without its mnemonic
         QVERIFY(QFile::remove(file));
         emit recent->aboutToShow();
         QTRY_VERIFY(!entry->isEnabled());
