@@ -11,8 +11,10 @@
 #include <QDir>
 #include <QElapsedTimer>
 #include <QFileInfo>
-#include <QFutureWatcher>
-#include <QPromise>
+
+#include <mutex>
+#include <optional>
+#include <utility>
 
 namespace ringside {
 
@@ -20,22 +22,19 @@ namespace {
 
 constexpr int settleMs = 400;
 
-/// What a scan hands over as it goes.
-struct Found {
-    bool trash = false;
-    std::vector<LibraryEntry> runs;
-};
+/// Each report of a scan has all entries so far, so only the latest waits for the GUI thread.
+class LatestScanReport {
+public:
+    using Entries = std::optional<std::vector<LibraryEntry>>;
+    Entries exchange(Entries next) {
+        const std::scoped_lock lock(m_mutex);
+        return std::exchange(m_entries, std::move(next));
+    }
 
-void scanBoth(const QString& folder, const QString& catalogue, const std::atomic<bool>& cancelled,
-    QPromise<Found>& promise) {
-    QDir().mkpath(folder); // else the first run would come into a folder that nobody watches
-    scanLibrary(folder.toStdString(), catalogue.toStdString(), cancelled,
-        [&](const std::vector<LibraryEntry>& runs) {
-            promise.addResult(Found{false, runs});
-        });
-    // The trash is small and seldom looked at: no catalogue.
-    promise.addResult(Found{true, scanLibrary(trashFolder(folder.toStdString()), {}, cancelled)});
-}
+private:
+    std::mutex m_mutex;
+    Entries m_entries;
+};
 
 } // namespace
 
@@ -67,17 +66,26 @@ void LibraryFolder::refresh() {
 
 void LibraryFolder::scan() {
     m_scanning = true;
-    auto promise = std::make_shared<QPromise<Found>>();
-    promise->start();
-    auto* watcher = new QFutureWatcher<Found>(this);
-    connect(watcher, &QFutureWatcher<Found>::resultReadyAt, this, [this, watcher](int index) {
-        const Found result = watcher->resultAt(index);
-        result.trash ? emit trashFound(result.runs) : emit found(result.runs);
-    });
+    const auto latest = std::make_shared<LatestScanReport>();
+    const auto deliver = [self = QPointer(this), latest] {
+        if (const auto runs = latest->exchange(std::nullopt); runs && self)
+            emit self->found(*runs);
+    };
+    const auto work = [latest, deliver, folder = m_folder, catalogue = m_catalogue,
+                          cancelled = m_cancelled] {
+        QDir().mkpath(folder); // else the first run would come into a folder that nobody watches
+        scanLibrary(folder.toStdString(), catalogue.toStdString(), *cancelled,
+            [&](const std::vector<LibraryEntry>& runs) {
+                latest->exchange(runs);
+                QMetaObject::invokeMethod(QCoreApplication::instance(), deliver);
+            });
+        // The trash is small and seldom looked at: no catalogue.
+        return scanLibrary(trashFolder(folder.toStdString()), {}, *cancelled);
+    };
     QElapsedTimer since;
     since.start();
-    connect(watcher, &QFutureWatcher<Found>::finished, this, [this, watcher, since] {
-        watcher->deleteLater();
+    inBackground(this, work, [this, since](const std::vector<LibraryEntry>& trashed) {
+        emit trashFound(trashed);
         m_scanning = false;
         for (const QString& folder : {m_folder, trash()})
             if (!m_watcher.directories().contains(folder) && QFileInfo::exists(folder))
@@ -86,12 +94,6 @@ void LibraryFolder::scan() {
         if (std::exchange(m_again, false))
             m_settle.start();
     });
-    watcher->setFuture(promise->future());
-    backgroundPool().start(
-        [promise, folder = m_folder, catalogue = m_catalogue, cancelled = m_cancelled] {
-            scanBoth(folder, catalogue, *cancelled, *promise);
-            promise->finish();
-        });
 }
 
 void LibraryFolder::act(std::function<QString()> work, const QString& done) {
