@@ -28,6 +28,14 @@ namespace ringside {
 namespace {
 constexpr int previewDelayMs = 60;
 constexpr int previewMargin = 12;
+
+/// Does nothing if the chart lacks these steps.
+void redrawForSteps(ExportableChart& chart, StepRange steps) {
+    if (Figure figure = chart.forSteps ? chart.forSteps(steps) : Figure(); !figure.isEmpty()) {
+        chart.figure = std::move(figure);
+        chart.steps = steps;
+    }
+}
 } // namespace
 
 void mergeChart(std::vector<ExportableChart>& charts, ExportableChart chart) {
@@ -35,11 +43,8 @@ void mergeChart(std::vector<ExportableChart>& charts, ExportableChart chart) {
         charts, [&chart](const auto& other) { return other.figure.title == chart.figure.title; });
     if (old == charts.end())
         return charts.push_back(std::move(chart));
-    if (old->forSteps && chart.forSteps)
-        if (Figure figure = chart.forSteps(old->steps); !figure.isEmpty()) {
-            chart.figure = std::move(figure);
-            chart.steps = old->steps;
-        }
+    if (old->forSteps)
+        redrawForSteps(chart, old->steps);
     *old = std::move(chart);
 }
 
@@ -74,12 +79,21 @@ ChartExportForm::ChartExportForm(
     showChart();
 }
 
-void ChartExportForm::updateCharts(const std::vector<ExportableChart>& charts) {
+void ChartExportForm::setCharts(std::vector<ExportableChart> charts) {
     const Figure before = chart().figure;
-    for (const ExportableChart& chart : charts)
-        mergeChart(m_charts, chart);
-    while (m_chart->count() < std::ssize(m_charts))
-        m_chart->addItem(m_charts[std::size_t(m_chart->count())].figure.title);
+    m_charts = std::move(charts);
+    if (std::ranges::none_of(
+            m_charts, [&](const auto& one) { return one.figure.title == before.title; }))
+        m_charts.push_back({.figure = {.title = before.title}, .isMissing = true});
+    const QSignalBlocker quiet(m_chart);
+    m_chart->clear();
+    for (ExportableChart& entry : m_charts) {
+        m_chart->addItem(entry.figure.title);
+        if (const auto typed = m_typedSteps.find(entry.figure.title);
+            typed != m_typedSteps.end() && typed->second.last <= entry.limits.last)
+            redrawForSteps(entry, typed->second);
+    }
+    m_chart->setCurrentText(before.title);
     showSteps();
     if (withCaption(chart().figure) == before) // the message of the last save still applies
         m_charts[std::size_t(m_chart->currentIndex())].figure = before;
@@ -129,7 +143,7 @@ void ChartExportForm::chooseSteps() {
     const Figure figure = shown.forSteps(steps);
     if (!figure.isEmpty()) {
         shown.figure = figure;
-        shown.steps = steps;
+        shown.steps = m_typedSteps[figure.title] = steps;
     }
     showSteps();
     showChart();
@@ -139,6 +153,8 @@ void ChartExportForm::chooseSteps() {
 
 void ChartExportForm::showChart() {
     ExportableChart& shown = m_charts[std::size_t(m_chart->currentIndex())];
+    if (shown.isMissing)
+        return changed();
     shown.figure = withCaption(shown.figure);
     const QStringList labels = figureLabels(shown.figure);
     m_names->setToolTip(tr("Your own names for the series or bars, in their order. Separate them "
@@ -243,11 +259,18 @@ void ChartExportForm::changed() {
     QString error = faultOf(figureStyle());
     if (const qsizetype count = figureLabels(named).size(); figureStyle().names.size() > count)
         error = tr("Too many names: this chart has only %1.").arg(count);
+    if (chart().isMissing)
+        error = tr("This chart is not available at the moment.");
+    m_copyButtons->setEnabled(!chart().isMissing);
     setStatus(error, error.isEmpty());
     m_timer.start();
 }
 
 void ChartExportForm::drawPreview() {
+    if (chart().isMissing) {
+        ++m_previewRequests;
+        return m_preview->clear();
+    }
     if (!faultOf(figureStyle()).isEmpty())
         return;
     FigureStyle shown = readableStyle();

@@ -8,6 +8,7 @@
 #include <QTimer>
 
 #include <functional>
+#include <map>
 #include <vector>
 
 class QCheckBox;
@@ -28,6 +29,7 @@ struct ExportableChart {
     /// Draws up the figure for other steps within `limits`; null if it has no range.
     std::function<Figure(StepRange)> forSteps = nullptr;
     StepRange steps = {}, limits = {};
+    bool isMissing = false; ///< it is selected, but the runs on screen do not have it
 };
 
 /// Replaces the chart with the same title, keeping its range of steps, or appends `chart`.
@@ -41,8 +43,8 @@ public:
     ChartExportForm(
         WritingBox& box, std::vector<ExportableChart> charts, const FigureStyle& initial);
 
-    /// Updates the charts with these titles and appends the others. The user's choices stay.
-    void updateCharts(const std::vector<ExportableChart>& charts);
+    /// The user's choices stay, including a selected chart that is not among these.
+    void setCharts(std::vector<ExportableChart> charts);
 
     void choosePath() override;
     void write(const QString& path) override;
@@ -76,6 +78,7 @@ private:
     void copy();
 
     std::vector<ExportableChart> m_charts;
+    std::map<QString, StepRange> m_typedSteps; ///< by title
     double m_shownUnit = 1; ///< mm of the unit that width and height show
     QLabel* m_preview;
     QComboBox* m_chart;

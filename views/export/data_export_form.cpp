@@ -26,6 +26,7 @@
 
 #include <algorithm>
 #include <csignal>
+#include <tuple>
 
 namespace ringside {
 
@@ -118,20 +119,13 @@ QString runExportCommand(
 
 } // namespace
 
-DataExportForm::DataExportForm(WritingBox& box, std::vector<ExportItem> items,
-    const std::vector<ExportableChart>& charts, const std::vector<DisplayedRun>& runs,
-    QString whyNoRuns, QString cli)
+DataExportForm::DataExportForm(WritingBox& box, QString cli)
     : ExportForm(box)
-    , m_items(std::move(items))
-    , m_whyNoRuns(std::move(whyNoRuns))
     , m_cli(std::move(cli))
     , m_run(new QComboBox(this))
     , m_list(new QListWidget(this))
     , m_table(new QTableView(this))
     , m_model(new FigureTableModel(this)) {
-    for (const ExportItem& item : m_items)
-        m_list->addItem(item.title);
-    updateCharts(charts);
     const QList<std::pair<QString, QString>> runItems{{"epochs", tr("Epochs")},
         {"rounds", tr("Steps")}, {"nodes", tr("Totals per node")}, {"waits", tr("Wait intervals")},
         {"blame", tr("Who waited for whom")}, {"changes", tr("Faults and live changes")},
@@ -147,36 +141,54 @@ DataExportForm::DataExportForm(WritingBox& box, std::vector<ExportItem> items,
     m_table->setTabKeyNavigation(false);
     m_table->verticalHeader()->hide();
     m_table->horizontalHeader()->setResizeContentsPrecision(20);
-    for (const DisplayedRun& run : runs)
-        m_run->addItem(run.name, QFileInfo(run.file).absoluteFilePath());
     m_run->setAccessibleName(tr("Run to export"));
     m_run->setSizeAdjustPolicy(QComboBox::AdjustToMinimumContentsLengthWithIcon);
     QFormLayout* form = createLayout(m_table);
     form->addRow(m_run);
     form->addRow(m_list);
-    m_run->setVisible(runs.size() > 1);
-    connect(m_run, &QComboBox::currentIndexChanged, this, &DataExportForm::updatePreview);
+    connect(m_run, &QComboBox::currentIndexChanged, this, [this] {
+        m_chosenRun = m_run->currentText();
+        updatePreview();
+    });
     connect(m_list, &QListWidget::currentRowChanged, this, &DataExportForm::updatePreview);
-    m_list->setCurrentRow(0);
 }
 
-void DataExportForm::updateCharts(const std::vector<ExportableChart>& charts) {
-    for (const ExportableChart& chart : charts) {
-        ExportItem item{tr("Chart: %1").arg(chart.figure.title), "chart", {"CSV (*.csv)"},
+void DataExportForm::setContents(std::vector<ExportItem> items,
+    const std::vector<ExportableChart>& charts, const std::vector<DisplayedRun>& runs,
+    const QString& whyNoRuns) {
+    const auto previewInput = [this] {
+        return selectedId().isEmpty()
+            ? std::tuple(selectedItem().table.rows, QString(), QString())
+            : std::tuple(std::vector<QVariantList>(), selectedRunFile(), m_whyNoRuns);
+    };
+    const auto before = m_list->currentItem() ? std::optional(previewInput()) : std::nullopt;
+    for (const ExportableChart& chart : charts)
+        items.push_back({tr("Chart: %1").arg(chart.figure.title), "chart", {"CSV (*.csv)"},
             [figure = chart.figure](const QString& path) { return saveFigure(figure, {}, path); },
-            figureTable(chart.figure)};
-        const auto old = std::ranges::find(m_items, item.title, &ExportItem::title);
-        const int row = int(old - m_items.begin());
-        if (old == m_items.end()) {
-            m_items.push_back(std::move(item));
-            m_list->insertItem(row, m_items.back().title);
-            continue;
-        }
-        const bool differs = old->table.rows != item.table.rows;
-        *old = std::move(item);
-        if (differs && row == m_list->currentRow())
-            updatePreview();
-    }
+            figureTable(chart.figure)});
+    setItems(std::move(items));
+    m_whyNoRuns = whyNoRuns;
+    const QSignalBlocker quiet(m_run);
+    m_run->clear();
+    for (const DisplayedRun& run : runs)
+        m_run->addItem(run.name, QFileInfo(run.file).absoluteFilePath());
+    m_run->setCurrentText(m_chosenRun);
+    m_run->setVisible(runs.size() > 1);
+    if (before != previewInput()) // otherwise the message of the last save still applies
+        updatePreview();
+}
+
+void DataExportForm::setItems(std::vector<ExportItem> items) {
+    const QString selected = m_list->currentIndex().data().toString();
+    if (!selected.isEmpty() && selectedId().isEmpty()
+        && std::ranges::count(items, selected, &ExportItem::title) == 0)
+        items.push_back({.title = selected});
+    const QSignalBlocker quiet(m_list);
+    m_list->model()->removeRows(0, int(m_items.size()));
+    m_items = std::move(items);
+    for (int row = 0; const ExportItem& item : m_items)
+        m_list->insertItem(row++, item.title);
+    m_list->setCurrentItem(m_list->findItems(selected, Qt::MatchExactly).value(0, m_list->item(0)));
 }
 
 QString DataExportForm::selectedId() const {
@@ -194,14 +206,15 @@ QString DataExportForm::selectedRunFile() const {
 void DataExportForm::showTable(const FigureTable& table, const QString& status) {
     m_model->setTable(table);
     m_table->resizeColumnsToContents();
-    setStatus(status, selectedId().isEmpty() || m_whyNoRuns.isEmpty());
+    setStatus(status, selectedId().isEmpty() ? bool(selectedItem().save) : m_whyNoRuns.isEmpty());
 }
 
 void DataExportForm::updatePreview() {
     const QString id = selectedId();
     m_run->setEnabled(!id.isEmpty() && id != u"report"); // a report has all runs
     if (id.isEmpty())
-        return showTable(selectedItem().table, {});
+        return showTable(selectedItem().table,
+            selectedItem().save ? QString() : tr("This table is not available at the moment."));
     if (!m_whyNoRuns.isEmpty())
         return showTable({}, m_whyNoRuns);
     if (id == u"report")
@@ -244,6 +257,8 @@ void DataExportForm::choosePath() {
 void DataExportForm::write(const QString& path) {
     const QString id = selectedId();
     if (id.isEmpty()) {
+        if (!selectedItem().save)
+            return;
         const QString error = selectedItem().save(path);
         return setStatus(error.isEmpty() ? tr("Saved to %1.").arg(path) : error);
     }

@@ -17,13 +17,12 @@ class FigureTableModel;
 class DataExportForm : public ExportForm {
     Q_OBJECT
 public:
-    /// `whyNoRuns` is empty if `runs` are all finished. `cli` is the path of ringside-cli.
-    DataExportForm(WritingBox& box, std::vector<ExportItem> items,
-        const std::vector<ExportableChart>& charts, const std::vector<DisplayedRun>& runs,
-        QString whyNoRuns, QString cli);
+    /// `cli` is the path of ringside-cli. Call setContents() next.
+    DataExportForm(WritingBox& box, QString cli);
 
-    /// Updates the charts with these titles and adds the others. The selection stays.
-    void updateCharts(const std::vector<ExportableChart>& charts);
+    /// `whyNoRuns` is empty if `runs` are all finished. The selection stays, even if it is missing.
+    void setContents(std::vector<ExportItem> items, const std::vector<ExportableChart>& charts,
+        const std::vector<DisplayedRun>& runs, const QString& whyNoRuns);
 
     void choosePath() override;
     void write(const QString& path) override;
@@ -33,11 +32,13 @@ private:
     QString selectedId() const;
     const ExportItem& selectedItem() const;
     QString selectedRunFile() const;
+    void setItems(std::vector<ExportItem> items);
     void updatePreview();
     void showTable(const FigureTable& table, const QString& status);
 
     std::vector<ExportItem> m_items;
     QString m_whyNoRuns;
+    QString m_chosenRun; ///< its name, which outlasts a restart
     QString m_cli;
     QComboBox* m_run; ///< the names and files of the runs; hidden for a single one
     QListWidget* m_list;

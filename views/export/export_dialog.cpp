@@ -4,11 +4,13 @@
 #include "views/widgets/plain_label.h"
 #include "views/widgets/screen_room.h"
 
+#include <QFileDialog>
 #include <QShortcut>
 #include <QStackedWidget>
 #include <QTabBar>
 #include <QVBoxLayout>
 
+#include <algorithm>
 #include <utility>
 
 namespace ringside {
@@ -79,6 +81,14 @@ void ExportDialog::refresh() {
 
 ExportForm* ExportDialog::form() const {
     return qobject_cast<ExportForm*>(m_stack->currentWidget());
+}
+
+ExportForm* ExportDialog::form(ExportKind kind) const {
+    return m_check(kind).isEmpty() ? m_forms[std::size_t(kind)] : nullptr;
+}
+
+bool ExportDialog::isChoosingFile() const {
+    return std::ranges::any_of(findChildren<QFileDialog*>(), &QWidget::isVisible);
 }
 
 } // namespace ringside

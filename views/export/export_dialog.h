@@ -26,12 +26,15 @@ public:
     ExportDialog(Check check, Factory factory, QWidget* parent = nullptr);
 
     void select(ExportKind kind);
-    /// Deletes forms whose input is out of date. Call refresh() or select() afterwards.
+    /// Deletes forms, with what the user has entered. Call refresh() or select() afterwards.
     void discard(std::initializer_list<ExportKind> kinds);
     /// Shows the current tab's form, or why it is unavailable.
     void refresh();
     /// The current form; null if its kind is unavailable.
     ExportForm* form() const;
+    /// Null if it has not been created, or its kind is unavailable.
+    ExportForm* form(ExportKind kind) const;
+    bool isChoosingFile() const;
 
 private:
     Check m_check;

@@ -49,25 +49,39 @@ QImage previewFrame(std::vector<AnimatedRun> runs, Step step, bool dark) {
 VideoExportForm::VideoExportForm(
     WritingBox& box, const std::vector<DisplayedRun>& runs, const AnimationStyle& initial)
     : ExportForm(box)
-    , m_slides(initial.stopsOnly)
-    , m_runs(animatedRuns(runs)) {
-    makeForm(runs.front(), initial);
+    , m_slides(initial.stopsOnly) {
+    makeForm(initial);
+    m_wantedRange.first = m_wantedRange.second
+        = int(runs.front().step.value_or(runs.front().firstStep)) + 1;
+    setRuns(runs);
+}
+
+void VideoExportForm::setRuns(const std::vector<DisplayedRun>& runs) {
+    m_runs = animatedRuns(runs);
+    m_range = {};
+    ++m_generation;
+    const DisplayedRun& run = runs.front();
+    for (QSpinBox* end : {m_from, m_to}) {
+        const QSignalBlocker quiet(end);
+        end->setRange(int(run.firstStep) + 1, int(run.lastStep) + 1);
+        end->setValue(end == m_from ? m_wantedRange.first : m_wantedRange.second);
+        end->setToolTip(
+            runs.size() > 1 ? tr("Steps of the first run, %1").arg(run.name) : QString());
+    }
     prepare();
 }
 
-void VideoExportForm::makeForm(const DisplayedRun& run, const AnimationStyle& initial) {
+void VideoExportForm::makeForm(const AnimationStyle& initial) {
     m_preview = new QLabel(this);
     m_preview->setAlignment(Qt::AlignCenter);
     QFormLayout* form = createLayout(m_preview);
     m_from = new QSpinBox(this);
     m_to = new QSpinBox(this);
-    for (QSpinBox* end : {m_from, m_to}) {
-        end->setRange(int(run.firstStep) + 1, int(run.lastStep) + 1);
-        end->setValue(int(run.step.value_or(run.firstStep)) + 1);
-        if (m_runs.size() > 1)
-            end->setToolTip(tr("Steps of the first run, %1").arg(run.name));
-        connect(end, &QSpinBox::valueChanged, this, &VideoExportForm::prepare);
-    }
+    for (QSpinBox* end : {m_from, m_to})
+        connect(end, &QSpinBox::valueChanged, this, [this] {
+            m_wantedRange = {m_from->value(), m_to->value()};
+            prepare();
+        });
     form->addRow(tr("&From step"), m_from);
     form->addRow(tr("&To step"), m_to);
     if (!m_slides) {
@@ -133,8 +147,10 @@ void VideoExportForm::prepare() {
         }
         return prepared;
     };
-    inBackground(this, work, [this, range](const Prepared& prepared) {
+    inBackground(this, work, [this, range, generation = m_generation](const Prepared& prepared) {
         m_preparing = false;
+        if (generation != m_generation)
+            return prepare();
         m_runs = prepared.runs;
         m_range = prepared.error.isEmpty() ? range : std::pair(0, 0);
         m_outdated ? prepare() : onPrepared(prepared);

@@ -32,6 +32,9 @@ public:
     VideoExportForm(
         WritingBox& box, const std::vector<DisplayedRun>& runs, const AnimationStyle& initial);
 
+    /// The options stay, and so do typed steps as far as the first run has them.
+    void setRuns(const std::vector<DisplayedRun>& runs);
+
     void choosePath() override;
     void write(const QString& path) override;
 
@@ -47,7 +50,7 @@ private:
         qsizetype frames = 0;
     };
     AnimationStyle videoStyle() const;
-    void makeForm(const DisplayedRun& run, const AnimationStyle& initial);
+    void makeForm(const AnimationStyle& initial);
     void prepare();
     void onPrepared(const Prepared& prepared);
     void showPreview();
@@ -55,6 +58,8 @@ private:
     bool m_slides;
     std::vector<AnimatedRun> m_runs;
     std::pair<int, int> m_range{0, 0}; ///< of the steps that m_runs hold
+    std::pair<int, int> m_wantedRange{0, 0}; ///< as typed, or else as the form opened
+    int m_generation = 0; ///< of m_runs
     bool m_preparing = false, m_outdated = false; ///< an option has changed meanwhile
     QImage m_frame;
     QCheckBox* m_timeline = nullptr;

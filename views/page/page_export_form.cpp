@@ -37,7 +37,6 @@ QString tryWritePage(const PageRequest& request, const std::string& path) {
 PageExportForm::PageExportForm(
     WritingBox& box, QStringList runFiles, std::function<PageMoment()> position)
     : ExportForm(box)
-    , m_runFiles(std::move(runFiles))
     , m_position(std::move(position))
     , m_title(new QLineEdit(this))
     , m_note(new QPlainTextEdit(this))
@@ -53,10 +52,8 @@ PageExportForm::PageExportForm(
     form->setRowWrapPolicy(QFormLayout::WrapAllRows);
     form->addRow(tr("&Title"), m_title);
     form->addRow(tr("&Note"), m_note);
-    if (m_runFiles.size() == 1)
-        form->addRow(tr("Compare &with"), makeSecondRun());
-    else
-        m_secondRun->hide();
+    form->addRow(tr("Compare &with"), makeSecondRun());
+    setRunFiles(std::move(runFiles));
     makeBookmarkList(form);
     setStatus(tr("Creates one HTML file that plays the run in any browser. For iPhones, put the "
                  "file on a website: the Files app cannot play it."));
@@ -66,6 +63,13 @@ PageExportForm::PageExportForm(
     connect(list, &QAbstractItemModel::dataChanged, this, &PageExportForm::updatePreview);
     connect(list, &QAbstractItemModel::rowsMoved, this, &PageExportForm::updatePreview);
     connect(list, &QAbstractItemModel::rowsRemoved, this, &PageExportForm::updatePreview);
+}
+
+void PageExportForm::setRunFiles(QStringList runFiles) {
+    m_runFiles = std::move(runFiles);
+    QWidget* row = m_secondRun->parentWidget();
+    for (QWidget* part : {row, findChild<QFormLayout*>()->labelForField(row)})
+        part->setVisible(m_runFiles.size() == 1);
 }
 
 void PageExportForm::setPreview(const QString& title, const QImage& frame) {
@@ -151,7 +155,8 @@ PageRequest PageExportForm::request() const {
     PageRequest request;
     for (const QString& file : m_runFiles)
         request.runs.push_back(file.toStdString());
-    if (const QString other = m_secondRun->text().trimmed(); !other.isEmpty())
+    if (const QString other = m_secondRun->text().trimmed();
+        !other.isEmpty() && m_runFiles.size() == 1)
         request.runs.push_back(other.toStdString());
     request.title = m_title->text();
     request.note = m_note->toPlainText();

@@ -20,6 +20,8 @@ public:
     /// The page shows `runFiles` side by side. `position` returns the playback position.
     PageExportForm(WritingBox& box, QStringList runFiles, std::function<PageMoment()> position);
 
+    /// The texts and bookmarks stay.
+    void setRunFiles(QStringList runFiles);
     PageRequest request() const;
     /// Sets the preview's default title and the image that represents the player.
     void setPreview(const QString& title, const QImage& frame);

@@ -161,10 +161,6 @@ void Exports::updateCharts() {
     const std::vector<ExportableChart> current = std::exchange(m_offered, std::move(before));
     for (const ExportableChart& chart : current)
         mergeChart(m_offered, chart);
-    if (auto* form = m_dialog->findChild<ChartExportForm*>())
-        form->updateCharts(current);
-    if (auto* form = m_dialog->findChild<DataExportForm*>())
-        form->updateCharts(m_offered);
 }
 
 /// Non-modal, so that the playback position can be moved between bookmarks.
@@ -188,8 +184,10 @@ void Exports::showDialog(ExportKind kind) {
     m_dialog->activateWindow();
 }
 
-/// Replaces the forms of runs that are no longer on screen.
+/// Gives the forms the runs on screen. What the user has entered stays until the tab changes.
 void Exports::followDisplay() {
+    if (!m_dialog || m_dialog->isChoosingFile()) // the file gets what the preview showed
+        return;
     QStringList runs, finishedFiles;
     for (const DisplayedRun& run : m_bench.displayed()) {
         if (run.hasSteps())
@@ -201,16 +199,23 @@ void Exports::followDisplay() {
     const bool otherFiles = std::exchange(m_finishedFiles, finishedFiles) != finishedFiles;
     // A chart that changed with every step of a run could not be edited.
     const bool otherData = m_hasNewData && m_tab == Tab::Run && !m_bench.session.isGrowing();
-    if (!m_dialog || !(otherRuns || otherFiles || otherData))
+    if (!otherRuns && !otherFiles && !otherData)
         return;
-    if (otherRuns) {
-        collectCharts();
-        m_dialog->discard({ExportKind::Chart, ExportKind::Video, ExportKind::Slides});
-    } else {
-        updateCharts();
+    using enum ExportKind;
+    if (otherTab)
+        m_dialog->discard({Chart, Data, Video, Slides, Page});
+    otherRuns ? collectCharts() : updateCharts();
+    if (auto* form = qobject_cast<ChartExportForm*>(m_dialog->form(Chart)))
+        form->setCharts(m_offered);
+    if (auto* form = qobject_cast<DataExportForm*>(m_dialog->form(Data)))
+        fill(form);
+    if (otherRuns || otherFiles) {
+        for (const ExportKind kind : {Video, Slides})
+            if (auto* form = qobject_cast<VideoExportForm*>(m_dialog->form(kind)))
+                form->setRuns(m_bench.displayed());
+        if (auto* form = qobject_cast<PageExportForm*>(m_dialog->form(Page)))
+            fill(form);
     }
-    if (otherRuns || otherFiles)
-        m_dialog->discard({ExportKind::Data, ExportKind::Page});
     if (m_dialog->isVisible())
         m_dialog->refresh();
 }
@@ -243,11 +248,11 @@ ExportForm* Exports::createForm(ExportKind kind, WritingBox& box) {
         return createChartForm(box);
     if (kind == ExportKind::Page)
         return createPageForm(box);
-    if (kind == ExportKind::Data)
-        return new DataExportForm(box,
-            m_bench.tabs->current() == Tab::Compare ? m_bench.comparisonExports()
-                                                    : std::vector<ExportItem>(),
-            m_offered, m_bench.displayed(), whyNoRuns(true), m_bench.paths.coordinator);
+    if (kind == ExportKind::Data) {
+        auto* form = new DataExportForm(box, m_bench.paths.coordinator);
+        fill(form);
+        return form;
+    }
     return new VideoExportForm(box, m_bench.displayed(),
         {.speed = m_bench.tabs->current() == Tab::Run ? m_bench.player->speed() : 1,
             .dark = m_bench.appearance.theme().dark,
@@ -275,19 +280,31 @@ ExportForm* Exports::createChartForm(WritingBox& box) {
 }
 
 ExportForm* Exports::createPageForm(WritingBox& box) {
-    const std::vector<DisplayedRun> runs = m_bench.displayed();
-    QStringList files, names;
-    for (const DisplayedRun& run : runs) {
-        files << run.file;
-        names << architectureName(run.scenario);
-    }
-    auto* form = new PageExportForm(box, files, [this] {
+    auto* form = new PageExportForm(box, {}, [this] {
         const std::vector<DisplayedRun> now = m_bench.displayed();
         PageMoment moment = bookmarkOf(now.empty() ? DisplayedRun() : now.front());
         if (m_bench.tabs->current() == Tab::Run && m_bench.player->hasSlice())
             moment.text = m_bench.player->place();
         return moment;
     });
+    fill(form);
+    return form;
+}
+
+void Exports::fill(DataExportForm* form) const {
+    form->setContents(m_bench.tabs->current() == Tab::Compare ? m_bench.comparisonExports()
+                                                              : std::vector<ExportItem>(),
+        m_offered, m_bench.displayed(), whyNoRuns(true));
+}
+
+void Exports::fill(PageExportForm* form) const {
+    const std::vector<DisplayedRun> runs = m_bench.displayed();
+    QStringList files, names;
+    for (const DisplayedRun& run : runs) {
+        files << run.file;
+        names << architectureName(run.scenario);
+    }
+    form->setRunFiles(files);
     const QString title = names.join(PageText::tr(" and "));
     form->setPreview(title, {});
     const auto render = [animated = animatedRuns(runs), step = runs.front().step.value_or(0),
@@ -297,7 +314,6 @@ ExportForm* Exports::createPageForm(WritingBox& box) {
     };
     inBackground(
         form, render, [form, title](const QImage& frame) { form->setPreview(title, frame); });
-    return form;
 }
 
 } // namespace ringside

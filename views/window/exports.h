@@ -11,6 +11,8 @@
 namespace ringside {
 
 class ChartColumn;
+class DataExportForm;
+class PageExportForm;
 
 /// Opens the export dialog with the current tab's charts and runs; see Workbench::displayed().
 class Exports : public FigureExporter {
@@ -36,13 +38,15 @@ private:
     ExportForm* createForm(ExportKind kind, WritingBox& box);
     ExportForm* createChartForm(WritingBox& box);
     ExportForm* createPageForm(WritingBox& box);
+    void fill(DataExportForm* form) const;
+    void fill(PageExportForm* form) const;
 
     Workbench& m_bench;
     ChartColumn* m_charts;
     std::vector<ExportableChart> m_offered; ///< the first one is preselected
     bool m_hasNewData = false; ///< on the Run tab, since m_offered was collected
     Tab m_tab = Tab::Run;
-    QStringList m_runs, m_finishedFiles; ///< that the forms were created for
+    QStringList m_runs, m_finishedFiles; ///< that the forms show
     QPointer<ExportDialog> m_dialog;
 };
 

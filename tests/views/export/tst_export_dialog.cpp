@@ -9,6 +9,7 @@
 #include "views/charts/price_chart.h"
 #include "views/compare/compare_page.h"
 #include "views/figure/figure_export.h"
+#include "views/page/page_export_form.h"
 #include "views/widgets/headline.h"
 #include "views/window/compare_tab.h"
 #include "views/window/exports.h"
@@ -19,6 +20,7 @@
 #include <QClipboard>
 #include <QComboBox>
 #include <QFile>
+#include <QFileDialog>
 #include <QLabel>
 #include <QLineEdit>
 #include <QListWidget>
@@ -59,6 +61,29 @@ class TestExportDialog : public QObject {
         QSignalSpy written(dialog()->findChild<WritingBox*>(), &WritingBox::written);
         dialog()->form()->write(m_folder.filePath(name));
         return written.wait(hangTimeoutMs) ? written[0][0].toString() : "timeout";
+    }
+    void startEndlessRun(ArchitectureKind kind) {
+        m_window.tabs().select(Tab::Run);
+        Session& session = m_window.session();
+        QTRY_VERIFY(session.state() == SessionState::Idle);
+        Scenario endless = smallScenario(kind, 2, false, 100'000);
+        endless.cluster.gradientBytes.reset();
+        session.setScenario(endless);
+        session.start();
+        QTRY_VERIFY(session.isGrowing() && session.store().rounds().size() > 10);
+        awaitUpdate();
+    }
+    void stopRun() {
+        m_window.session().stop();
+        QTRY_VERIFY(m_window.session().state() == SessionState::Idle);
+        awaitUpdate();
+    }
+    /// The dialog polls the runs on screen.
+    void awaitUpdate() const {
+        if (dialog())
+            QVERIFY(QSignalSpy(dialog()->findChild<QTimer*>(QString(), Qt::FindDirectChildrenOnly),
+                &QTimer::timeout)
+                        .wait(hangTimeoutMs));
     }
 
 private slots:
@@ -226,6 +251,55 @@ private slots:
         session.stop();
         QTRY_VERIFY(lastStep && lastStep->maximum() > limit + 10);
         QCOMPARE(lastStep->value(), 5);
+    }
+
+    void keepsAFileDialogWhenTheRunEnds() {
+        startEndlessRun(ArchitectureKind::Ring);
+        open(ExportKind::Data)->choosePath();
+        const QPointer<QDialog> files = dialog()->findChild<QFileDialog*>();
+        files->findChild<QLineEdit*>("fileNameEdit")->setText(m_folder.filePath("typed.csv"));
+        stopRun();
+        QVERIFY(files && files->isVisible());
+        files->accept();
+        QVERIFY(!contents("typed.csv").isEmpty());
+    }
+
+    void keepsTheSelectedDataWhenTheRunEnds() {
+        startEndlessRun(ArchitectureKind::Ring);
+        auto* list = open(ExportKind::Data)->findChild<QListWidget*>();
+        list->setCurrentItem(list->findItems("Steps", Qt::MatchExactly).value(0));
+        stopRun();
+        QCOMPARE(dialog()->form()->findChild<QListWidget*>()->currentItem()->text(), "Steps");
+        QCOMPARE(save("kept.csv"), "");
+        QCOMPARE(
+            contents("kept.csv").count('\n'), 1 + std::ssize(m_window.session().store().rounds()));
+    }
+
+    void keepsEveryFormWhenAnotherRunStarts() {
+        const auto formOf = [this](ExportKind kind) {
+            dialog()->select(kind);
+            return dialog()->form();
+        };
+        startEndlessRun(ArchitectureKind::Ring);
+        stopRun();
+        QVERIFY(open(ExportKind::Chart) && selectChart("Timeline"));
+        for (QLineEdit* edit : dialog()->findChildren<QLineEdit*>())
+            if (edit->placeholderText() == "Timeline")
+                QTest::keyClicks(edit, "My title");
+        formOf(ExportKind::Slides)->findChildren<QSpinBox*>().back()->setValue(3);
+        QTest::keyClicks(formOf(ExportKind::Page)->findChild<QLineEdit*>(), "My page");
+        m_window.session().setScenario(smallScenario(ArchitectureKind::Ps, 2, false));
+        awaitUpdate(); // without a run, and so without a timeline
+        startEndlessRun(ArchitectureKind::Ps);
+        stopRun();
+        QCOMPARE(formOf(ExportKind::Chart)->findChild<QComboBox*>()->currentText(), "Timeline");
+        dialog()->form()->write(m_folder.filePath("kept.svg"));
+        QVERIFY(contents("kept.svg").contains("My title"));
+        QVERIFY(contents("kept.svg").contains("Parameter server"));
+        QCOMPARE(formOf(ExportKind::Slides)->findChildren<QSpinBox*>().back()->value(), 3);
+        const PageRequest page = qobject_cast<PageExportForm*>(formOf(ExportKind::Page))->request();
+        QCOMPARE(page.title, "My page");
+        QCOMPARE(page.runs.at(0), m_window.session().recordPath().toStdString());
     }
 
     /// Results can change after the end of a run: predictions arrive, or the user adds a curve.
