@@ -1233,6 +1233,10 @@
         <source>%1 against epochs</source>
         <translation>%1 über Epochen</translation>
     </message>
+    <message>
+        <source>The curves appear when the setup is valid.</source>
+        <translation>Die Kurven erscheinen, sobald das Setup gültig ist.</translation>
+    </message>
 </context>
 <context>
     <name>Choices</name>
@@ -7522,6 +7526,25 @@
     <message>
         <source>Latency and bandwidth include waiting for a core, so they do not describe the network.</source>
         <translation>Latenz und Bandbreite enthalten das Warten auf einen Kern und beschreiben daher nicht das Netzwerk.</translation>
+    </message>
+</context>
+<context>
+    <name>RunTabFigure</name>
+    <message>
+        <source>lines: %1</source>
+        <translation>Linien: %1</translation>
+    </message>
+    <message>
+        <source>half filled: %1</source>
+        <translation>halb gefüllt: %1</translation>
+    </message>
+    <message>
+        <source>points: %1</source>
+        <translation>Punkte: %1</translation>
+    </message>
+    <message>
+        <source>dashed: %1</source>
+        <translation>gestrichelt: %1</translation>
     </message>
 </context>
 <context>
@@ -15275,18 +15298,6 @@ Fashion-MNIST-Bilder: Zalando SE, MIT-Lizenz.</translation>
         <translation>Speicher</translation>
     </message>
     <message>
-        <source>lines: %1</source>
-        <translation>Linien: %1</translation>
-    </message>
-    <message>
-        <source>half filled: %1</source>
-        <translation>halb gefüllt: %1</translation>
-    </message>
-    <message>
-        <source>points: %1</source>
-        <translation>Punkte: %1</translation>
-    </message>
-    <message>
         <source>P&amp;in</source>
         <translation>An&amp;heften</translation>
     </message>
@@ -15309,10 +15320,6 @@ Fashion-MNIST-Bilder: Zalando SE, MIT-Lizenz.</translation>
     <message>
         <source>Tests the model: loads a larger example, and times it on this computer without emulation</source>
         <translation>Prüft das Modell: lädt ein größeres Beispiel und misst es auf diesem Rechner ohne Emulation</translation>
-    </message>
-    <message>
-        <source>dashed: %1</source>
-        <translation>gestrichelt: %1</translation>
     </message>
 </context>
 <context>
@@ -15484,6 +15491,10 @@ Fashion-MNIST-Bilder: Zalando SE, MIT-Lizenz.</translation>
     <message>
         <source>automatic</source>
         <translation>automatisch</translation>
+    </message>
+    <message>
+        <source>This chart is not available at the moment.</source>
+        <translation>Dieses Diagramm ist zurzeit nicht verfügbar.</translation>
     </message>
 </context>
 <context>
@@ -16232,6 +16243,10 @@ Kreuz: verworfen. Unterstrichen: Ergebnis verworfen. Getönte Spalte: volle Rund
     <message>
         <source>Run to export</source>
         <translation>Zu exportierender Lauf</translation>
+    </message>
+    <message>
+        <source>This table is not available at the moment.</source>
+        <translation>Diese Tabelle ist zurzeit nicht verfügbar.</translation>
     </message>
 </context>
 <context>
