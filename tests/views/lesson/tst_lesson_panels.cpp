@@ -22,12 +22,12 @@ class LessonPanelsTest : public QObject {
 
 private slots:
     void initTestCase() {
-        for (const auto kind : {ArchitectureKind::EagerSolo, ArchitectureKind::Pipeline}) {
+        for (const auto kind : {ArchitectureKind::EagerMajority, ArchitectureKind::Pipeline}) {
             Scenario scenario = scenarioFromJson(builtInScenarios().front().text);
             scenario.cluster.workers = 2;
             scenario.cluster.stragglers = {{.worker = 1, .factor = 3}};
             scenario.training.epochs = 1;
-            scenario.training.batch = 200;
+            scenario.training.batch = 100;
             scenario.training.momentum = 0;
             RunPanels panels(m_paths);
             QSignalSpy finished(&panels, &RunPanels::finished);
