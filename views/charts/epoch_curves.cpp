@@ -53,7 +53,7 @@ EpochCurves namedLines(const std::vector<Scenario>& setups, bool hasFixedStyles)
     EpochCurves curves{.caption = names.caption, .hasFixedStyles = hasFixedStyles};
     std::set<std::pair<ArchitectureKind, int>> taken;
     for (const Scenario& setup : setups) {
-        int variant = hasFixedStyles ? mainOptionVariant(setup) : 0;
+        int variant = hasFixedStyles ? colourOfSetup(setup).variant : 0;
         while (!taken.emplace(setup.architecture.kind, variant).second)
             ++variant;
         curves.lines.push_back(

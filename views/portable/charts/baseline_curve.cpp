@@ -2,6 +2,7 @@
 #include "views/portable/charts/baseline_curve.h"
 
 #include "engine/scenario/equivalence.h"
+#include "engine/scenario/workload.h"
 #include "views/portable/scenario/architecture_options.h"
 #include "views/portable/scenario/result_names.h"
 #include "views/portable/words/catalog_words.h"
@@ -23,8 +24,14 @@ int mainOptionVariant(const Scenario& scenario) {
 
 SetupColour colourOfSetup(const Scenario& scenario, bool isFaint) {
     constexpr int sameStyle = 1000; // see Figure::fixedStyles
-    return {scenario.architecture.kind, mainOptionVariant(scenario) + (isFaint ? sameStyle : 0),
-        isFaint};
+    // A transformer's options are chosen for each layout, so they do not set its curves apart.
+    int variant = supports(scenario, Capability::GpuCosts) ? 0 : mainOptionVariant(scenario);
+    // The real models overlap by default, so that gets the architecture's own hue.
+    if (workloadOf(scenario) == Workload::SizedModel && scenario.cluster.gpusPerNode && variant < 2)
+        if (const auto options = mainOptions(scenario);
+            !options.empty() && std::string_view(options.front().path) == "architecture.overlap")
+            variant = 1 - variant;
+    return {scenario.architecture.kind, variant + (isFaint ? sameStyle : 0), isFaint};
 }
 
 bool shareCurve(const Scenario& own, const Scenario& other) {

@@ -206,7 +206,7 @@ SetupAnswer bothSides(const AnswerFacts& facts) {
     if (const std::optional<Baseline>& baseline = facts.baseline) {
         const Scenario& other = baseline->scenario;
         const bool looksAlike = other.architecture.kind == own.architecture.kind
-            && mainOptionVariant(other) == answer.own.colour.variant;
+            && colourOfSetup(other).variant == answer.own.colour.variant;
         answer.baseline = AnswerSide{other, baseline->name, colourOfSetup(other, looksAlike),
             facts.other.value, !memoryExcess(other)};
         answer.isBaselineHeld = baseline->isHeld;
