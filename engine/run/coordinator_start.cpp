@@ -11,6 +11,7 @@
 #include "engine/scenario/cluster/compute_times.h"
 #include "engine/scenario/cluster/topology.h"
 #include "engine/scenario/code/python_code.h"
+#include "engine/scenario/worker_limit.h"
 
 #include <algorithm>
 #include <numeric>
@@ -35,8 +36,7 @@ void Coordinator::prepare() {
     if (m_scenario.python && m_options.pythonArguments.empty())
         throw untrustedCode(*m_scenario.python);
     requireTrainable(m_scenario);
-    constexpr int mostWorkers = 256;
-    if (m_scenario.cluster.workers > mostWorkers)
+    if (m_scenario.cluster.workers > maxWorkerProcesses)
         throw ScenarioError("cluster.workers",
             "at most 256 worker processes can run on one machine; the simulate command supports up "
             "to 4096 workers");

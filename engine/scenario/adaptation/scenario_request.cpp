@@ -10,12 +10,14 @@
 #include "engine/scenario/schema/scenario_json.h"
 #include "engine/scenario/schema/settings.h"
 #include "engine/scenario/schema/words.h"
+#include "engine/scenario/transformer/transformer.h"
 #include "engine/scenario/transformer/transformer_adaptation.h"
 #include "engine/scenario/workload.h"
 
 #include <algorithm>
 #include <cmath>
 #include <limits>
+#include <numeric>
 #include <utility>
 
 namespace ringside {
@@ -35,6 +37,11 @@ bool hasMlp(const Scenario& scenario) {
 /// A transformer's layout states its own batch, and so does a script.
 bool scalesWithWorkers(const Scenario& scenario) {
     return supports(scenario, Capability::Reconfiguration) && !scenario.model.transformer;
+}
+
+bool dependsOnBatch(const std::string& path) {
+    return path == "training.batch" || path == "training.accumulation_steps" || path == computePath
+        || path == "architecture.microbatches";
 }
 
 int workersPerReplica(const Scenario& scenario) {
@@ -176,7 +183,62 @@ void ScenarioRequest::askForLayout(Scenario& asked, AdaptationOptions& options) 
         std::erase(options.preferred, replicasPath);
 }
 
+/// Accumulation gives way first, so that a batch needs no more memory than before.
+void ScenarioRequest::divideGlobalBatch() {
+    const std::int64_t wanted = std::exchange(m_globalBatch, 0);
+    const std::int64_t grown = wanted > 0 ? globalBatch(adapted().scenario) : 0;
+    if (wanted == grown)
+        return;
+    const TrainingSettings training = m_scenario.training;
+    const ArchitectureKind kind = m_scenario.architecture.kind;
+    const bool isTransformer = supports(m_scenario, Capability::GpuCosts);
+    const double share = static_cast<double>(wanted) / static_cast<double>(grown);
+    const auto samples = static_cast<int>(std::clamp(
+        std::round(share * training.batch * training.accumulationSteps / m_workersPerBatch), 1.0,
+        1e9 / m_workersPerBatch));
+    const bool accumulates
+        = training.accumulationSteps > 1 || (isTransformer && !splitsModel(kind));
+    const int batch = accumulates ? std::gcd(samples, training.batch) : samples;
+    if (isTransformer && hasFeature(kind, HasStages))
+        m_scenario.architecture.microbatches
+            = batch / std::gcd(batch, microbatchSizeOf(m_scenario));
+    m_scenario = withScaledBatch(m_scenario, batch * m_workersPerBatch);
+    m_scenario.training.accumulationSteps = samples / batch;
+}
+
+ScenarioRequest ScenarioRequest::withGlobalBatch(std::int64_t samples) const {
+    ScenarioRequest request = *this;
+    request.divideGlobalBatch();
+    request.m_globalBatch = samples;
+    return request;
+}
+
+ScenarioRequest ScenarioRequest::withLayout(const Scenario& layout) const {
+    ScenarioRequest request = *this;
+    request.m_loaded = origin();
+    request.m_origin = request.m_scenario = layout;
+    request.m_architecture = layout.architecture.kind;
+    request.m_workersPerBatch = workersPerBatch(layout);
+    request.m_globalBatch = m_globalBatch > 0 ? globalBatch(layout) : 0;
+    request.m_latest.clear();
+    request.m_layoutEdits.clear();
+    std::erase_if(request.m_edited, [](const std::string& path) {
+        return path.starts_with("architecture.") || path == "training.batch"
+            || path == "training.accumulation_steps";
+    });
+    for (const Adjustment& adjustment : request.adapted().adjustments)
+        request.m_edited.push_back(adjustment.path);
+    return request;
+}
+
 Adaptation ScenarioRequest::adapted() const {
+    if (m_globalBatch > 0) {
+        const ScenarioRequest divided = withGlobalBatch(0);
+        Adaptation result = divided.adapted();
+        result.batchFactor
+            *= static_cast<double>(divided.m_scenario.training.batch) / m_scenario.training.batch;
+        return result;
+    }
     AdaptationOptions options{.required = m_latest, .preferred = m_edited};
     std::vector<std::string>& preferred = options.preferred;
     preferred.insert(preferred.end(), m_kept.begin(), m_kept.end());
@@ -250,7 +312,7 @@ void ScenarioRequest::rememberRate(const Scenario& replaced) {
 }
 
 bool ScenarioRequest::isChanged() const {
-    return interactive() != reset().interactive();
+    return m_globalBatch > 0 || interactive() != reset().interactive();
 }
 
 ScenarioRequest ScenarioRequest::withArchitecture(ArchitectureKind kind) const {
@@ -313,7 +375,7 @@ ScenarioRequest ScenarioRequest::withValues(const Scenario& values, const PathSe
 ScenarioRequest ScenarioRequest::withWorkers(int workers) const {
     ScenarioRequest request = withValues(m_scenario, {"cluster.workers"});
     request.m_scenario.cluster.workers = workers;
-    if (workers == m_origin.cluster.workers)
+    if (workers == m_origin.cluster.workers && !m_loaded)
         std::erase(request.m_edited, "cluster.workers");
     return request;
 }
@@ -336,7 +398,7 @@ ScenarioRequest ScenarioRequest::settled() const {
 
 ScenarioRequest ScenarioRequest::followedBy(ScenarioRequest next) const {
     if (!hasMlp(next.m_scenario))
-        next.m_lastMlp = hasMlp(m_scenario) ? toText() : m_lastMlp;
+        next.m_lastMlp = hasMlp(m_scenario) || hasMlp(m_origin) ? lastMlp().toText() : m_lastMlp;
     return next;
 }
 
@@ -345,8 +407,13 @@ ScenarioRequest ScenarioRequest::lastMlp() const {
         return *this;
     if (!m_lastMlp.empty())
         return fromText(m_lastMlp);
-    return hasMlp(m_origin) ? reset()
-                            : ScenarioRequest(scenarioFromJson(builtInScenarios().front().text));
+    if (!hasMlp(m_origin))
+        return ScenarioRequest(scenarioFromJson(builtInScenarios().front().text));
+    ScenarioRequest trained = *this;
+    for (const char* path : {"data.samples", "cluster.gradient_bytes", "cluster.gradient_bits",
+             "cluster.segment_bytes", chunkPath})
+        copySetting(path, m_origin, trained.m_scenario);
+    return hasMlp(trained.m_scenario) ? trained : reset();
 }
 
 /// The batch and its compute time belong together, and count for the workers that share them.
@@ -365,6 +432,13 @@ void ScenarioRequest::takeBatch(const Scenario& edited) {
 
 ScenarioRequest ScenarioRequest::withEdit(const Scenario& shown, const Scenario& edited) const {
     PathSet paths = changedPaths(shown, edited);
+    if (m_globalBatch > 0 && std::ranges::any_of(paths, dependsOnBatch)) {
+        const ScenarioRequest changed = withGlobalBatch(0).withEdit(shown, edited);
+        const bool setsBatch
+            = paths.contains("training.batch") || paths.contains("training.accumulation_steps");
+        return changed.withGlobalBatch(
+            setsBatch ? globalBatch(changed.adapted().scenario) : m_globalBatch);
+    }
     ScenarioRequest request
         = paths.erase("architecture.kind") > 0 ? withArchitecture(edited.architecture.kind) : *this;
     if (paths.empty())
@@ -408,7 +482,7 @@ void ScenarioRequest::forgetRedundantEdits() {
 }
 
 ScenarioRequest ScenarioRequest::reset() const {
-    ScenarioRequest request(m_origin);
+    ScenarioRequest request(origin());
     request.m_kept = m_kept;
     request.m_lastMlp = m_lastMlp;
     return request;
@@ -419,11 +493,16 @@ std::string ScenarioRequest::toText() const {
     for (const auto& [path, edit] : m_layoutEdits)
         layoutEdits[path]
             = {{"architecture", textOf(edit.architecture)}, {"workers", edit.workers}};
-    return jsonText(nlohmann::ordered_json{{"origin", scenarioToJson(m_origin)},
+    nlohmann::ordered_json saved{{"origin", scenarioToJson(m_origin)},
         {"scenario", scenarioToJson(m_scenario)}, {"architecture", textOf(m_architecture)},
         {"kept", m_kept}, {"edited", m_edited}, {"latest", m_latest},
         {"workers_per_batch", m_workersPerBatch}, {"last_mlp", m_lastMlp}, {"rates", m_rates},
-        {"layout_edits", layoutEdits}});
+        {"layout_edits", layoutEdits}};
+    if (m_globalBatch > 0)
+        saved["global_batch"] = m_globalBatch;
+    if (m_loaded)
+        saved["loaded"] = scenarioToJson(*m_loaded);
+    return jsonText(saved);
 }
 
 /// In a text without "layout_edits", the replicas do not follow the workers.
@@ -466,6 +545,10 @@ ScenarioRequest ScenarioRequest::fromText(std::string_view text) {
         if (!saved.contains("workers_per_batch"))
             return request.migrated();
         request.m_workersPerBatch = std::max(1, saved.at("workers_per_batch").get<int>());
+        request.m_globalBatch
+            = std::max<std::int64_t>(0, saved.value("global_batch", std::int64_t{0}));
+        if (saved.contains("loaded"))
+            request.m_loaded = uncheckedScenario(jsonText(saved.at("loaded")));
         if (saved.contains("rates"))
             saved.at("rates").get_to(request.m_rates);
         if (const std::string mlp = saved.at("last_mlp"); !mlp.empty())

@@ -27,8 +27,8 @@ bool haveSameLayout(const Scenario&, const Scenario&);
 
 /// What the user of a GUI has asked for: a scenario, edits of it, and an architecture. The layers
 /// and racks that an architecture needs become edits. Other adjustments are never stored, so they
-/// end with it. The global batch is the workers times the samples per worker. More workers
-/// give a split transformer more replicas.
+/// end with it. The global batch is the workers times the samples per worker, unless it is
+/// fixed. More workers give a split transformer more replicas.
 class ScenarioRequest {
 public:
     /// A starting point that adapt() may adjust, such as a built-in scenario.
@@ -36,12 +36,15 @@ public:
     /// A scenario that keeps its meaning, such as that of a file: adapted() returns it unchanged.
     static ScenarioRequest exactly(const Scenario& scenario);
 
-    const Scenario& origin() const { return m_origin; }
+    /// The scenario as it was loaded.
+    const Scenario& origin() const { return m_loaded ? *m_loaded : m_origin; }
     /// The origin with the user's edits, under its own architecture.
     const Scenario& scenario() const { return m_scenario; }
     ArchitectureKind architecture() const { return m_architecture; }
     /// The workers that compute one batch of scenario() together.
     int workersSharingBatch() const { return m_workersPerBatch; }
+    /// 0 if the global batch grows with the workers.
+    std::int64_t fixedGlobalBatch() const { return m_globalBatch; }
     Adaptation adapted() const;
     /// The same for a run in which the user can kill workers. If it is emulated and can continue
     /// without one, it does, unless the user or a file has chosen otherwise.
@@ -60,6 +63,11 @@ public:
     ScenarioRequest under(ArchitectureKind kind) const;
     /// The same as choosing this count.
     ScenarioRequest withWorkers(int workers) const;
+    /// Strong scaling: the workers divide this global batch, as far as they can. With 0, each keeps
+    /// the batch that it has now.
+    ScenarioRequest withGlobalBatch(std::int64_t samples) const;
+    /// Another split of the same model and cluster, which adapted() returns unchanged.
+    ScenarioRequest withLayout(const Scenario& layout) const;
     /// Takes an edited scenario(). The values at `paths` yield only if the result would be invalid.
     ScenarioRequest withValues(const Scenario& values, const PathSet& paths) const;
     /// Without the values that do not take effect now, and would return with other workers or
@@ -97,10 +105,13 @@ private:
     void rememberRate(const Scenario& replaced);
     void takeBatch(const Scenario& edited);
     void takeRacks(const ClusterSettings& shown);
+    void divideGlobalBatch();
     void keepStatedLayout();
     ScenarioRequest migrated() const;
 
     Scenario m_origin, m_scenario;
+    std::optional<Scenario> m_loaded; ///< if a layout has replaced it as m_origin
+    std::int64_t m_globalBatch = 0;
     ArchitectureKind m_architecture;
     PathSet m_kept; ///< values of the origin that must keep their meaning
     std::vector<std::string> m_edited; ///< newest first

@@ -12,18 +12,6 @@ namespace ringside {
 
 namespace {
 
-ScenarioRequest variantRequest(const ScenarioRequest& base, const Variant& variant) {
-    ScenarioRequest request = variant.origin ? ScenarioRequest::exactly(*variant.origin) : base;
-    if (variant.architecture)
-        request = variant.origin ? request.withArchitecture(*variant.architecture)
-                                 : request.under(*variant.architecture);
-    const Scenario shown = request.adapted().scenario;
-    Scenario edited = shown;
-    for (const std::string& path : variant.paths)
-        copySetting(path, variant.values, edited);
-    return request.withEdit(shown, edited);
-}
-
 /// Gives `base` the model and cluster that an architecture needs.
 std::vector<Adjustment> shareRequirements(ScenarioRequest& base, ArchitectureKind kind) {
     Adaptation common = withRequirements(base.scenario(), kind);
@@ -40,6 +28,17 @@ std::vector<Adjustment> shareRequirements(ScenarioRequest& base, ArchitectureKin
 }
 
 } // namespace
+
+ScenarioRequest Variant::appliedTo(const ScenarioRequest& base) const {
+    ScenarioRequest request = origin ? ScenarioRequest::exactly(*origin) : base;
+    if (architecture)
+        request = origin ? request.withArchitecture(*architecture) : request.under(*architecture);
+    const Scenario shown = request.adapted().scenario;
+    Scenario edited = shown;
+    for (const std::string& path : paths)
+        copySetting(path, values, edited);
+    return request.withEdit(shown, edited);
+}
 
 Variant Variant::withEdit(const Scenario& shown, const Scenario& edited) const {
     Variant variant = *this;
@@ -80,8 +79,8 @@ AdaptedVariants adaptVariants(
             && std::ranges::all_of(variant.paths, [&](const std::string& path) {
                    return whyWorkloadIgnores(current.scenario(), path).empty();
                });
-        Adaptation& adapted = result.variants.emplace_back(
-            variantRequest(replays ? current : base, variant).adapted());
+        Adaptation& adapted
+            = result.variants.emplace_back(variant.appliedTo(replays ? current : base).adapted());
         if (!variant.origin && !variant.paths.contains("training.epoch_by"))
             adapted.scenario = withEqualSamples(adapted.scenario);
     }

@@ -16,6 +16,7 @@ struct Variant {
     /// Takes over what differs between `shown`, its adapted scenario, and `edited`. A saved run
     /// thereby becomes a scenario to run.
     Variant withEdit(const Scenario& shown, const Scenario& edited) const;
+    ScenarioRequest appliedTo(const ScenarioRequest& base) const;
     bool operator==(const Variant&) const = default;
 };
 
