@@ -1,12 +1,19 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/advice/layout.h"
 
+#include "engine/scenario/equivalence.h"
 #include "engine/scenario/schema/settings.h"
 #include "engine/scenario/transformer/transformer.h"
 
 #include <algorithm>
 
 namespace ringside {
+
+bool Layout::isLayoutOf(const Scenario& scenario) const {
+    const Scenario& own = setup.scenario;
+    return isPossible() && own.architecture.kind == scenario.architecture.kind
+        && gridOf(own) == gridOf(scenario) && setupKey(own) == setupKey(scenario);
+}
 
 const Layout* LayoutReport::plainRow() const {
     for (const Layout& row : rows)

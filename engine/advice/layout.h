@@ -43,6 +43,8 @@ struct Layout {
     std::vector<std::string> droppedSettings;
 
     bool isPossible() const { return status <= LayoutStatus::OverLimit; }
+    /// Whether the scenario has exactly this layout, on the same model and cluster.
+    bool isLayoutOf(const Scenario&) const;
     double peakBytes() const { return memory.low.total(); }
     bool recomputes() const { return setup.scenario.training.recompute != Recompute::None; }
 };
@@ -55,6 +57,9 @@ struct LayoutQuery {
     // These apply to transformers.
     std::optional<std::int64_t> globalBatch; ///< by default the scenario's
     std::optional<Recompute> recompute; ///< by default, all kinds are tried
+    /// Adds the scenario's own layout, if the search gives its split other micro-batches or
+    /// options.
+    bool listsOwn = false;
     bool operator==(const LayoutQuery&) const = default;
 };
 

@@ -316,6 +316,29 @@ std::vector<std::string> droppedSettings(const Scenario& scenario, Scenario row)
     return paths;
 }
 
+void sortLayouts(std::vector<Layout>& layouts) {
+    std::ranges::stable_sort(layouts, {}, [](const Layout& layout) {
+        return std::tuple(layout.status, layout.stepSeconds, layout.peakBytes());
+    });
+}
+
+/// Data parallelism counts as a layout only with a ring.
+void addOwnLayout(LayoutReport& report, const Setup& setup, const KeepGoing& keepGoing) {
+    const Scenario& scenario = setup.scenario;
+    const ArchitectureKind kind = scenario.architecture.kind;
+    if ((!splitsModel(kind) && kind != ArchitectureSettings().kind)
+        || std::ranges::any_of(
+            report.rows, [&](const Layout& row) { return row.isLayoutOf(scenario); }))
+        return;
+    Layout own = fastestLayout({sizedLayout(setup, gridOf(scenario))}, keepGoing);
+    if (report.memoryLimit && own.peakBytes() > *report.memoryLimit) {
+        own.status = LayoutStatus::OverLimit;
+        own.verdict = MemoryVerdict::TooBig;
+    }
+    report.rows.push_back(std::move(own));
+    sortLayouts(report.rows);
+}
+
 } // namespace
 
 std::vector<Layout> rankLayouts(
@@ -334,9 +357,7 @@ std::vector<Layout> rankLayouts(
     const double limit = memoryLimit.value_or(std::numeric_limits<double>::infinity());
     std::vector<Layout> layouts = sideBySide(grids.size(),
         [&](std::size_t i) { return tunedLayout(common, grids[i], limit, keepGoing); });
-    std::ranges::stable_sort(layouts, {}, [](const Layout& layout) {
-        return std::tuple(layout.status, layout.stepSeconds, layout.peakBytes());
-    });
+    sortLayouts(layouts);
     for (Layout& layout : layouts)
         if (layout.isPossible())
             layout.droppedSettings = droppedSettings(setup.scenario, layout.setup.scenario);
@@ -347,8 +368,11 @@ LayoutReport layoutReport(
     const Setup& setup, const LayoutQuery& query, const KeepGoing& keepGoing) {
     if (setup.scenario.model.transformer)
         return rankTransformerLayouts(setup.scenario, query, keepGoing);
-    return {setup.scenario, globalBatch(setup.scenario), query.memoryLimit,
+    LayoutReport report{setup.scenario, globalBatch(setup.scenario), query.memoryLimit,
         rankLayouts(setup, query.memoryLimit, keepGoing), {}};
+    if (query.listsOwn)
+        addOwnLayout(report, setup, keepGoing);
+    return report;
 }
 
 } // namespace ringside

@@ -53,6 +53,16 @@ public:
         return all;
     }
 
+    void addOwnRow(std::vector<Layout>& all) const {
+        const auto own = std::ranges::find_if(
+            all, [this](const Layout& row) { return row.isLayoutOf(m_scenario); });
+        if (own != all.end())
+            own->needless = false;
+        else
+            all.push_back(rowOf(m_scenario));
+        std::ranges::stable_sort(all, {}, rankingKey);
+    }
+
     bool fits() const {
         const std::vector<Layout> all = rows();
         return !all.empty() && all.front().verdict == MemoryVerdict::Fits;
@@ -269,7 +279,10 @@ LayoutReport rankTransformerLayouts(
     LayoutReport report{
         scenario, query.globalBatch.value_or(globalBatch(scenario)), capacity, {}, {}};
     std::vector<Layout>& rows = report.rows;
-    rows = LayoutSearch(scenario, report.globalBatch, capacity, query.recompute).rows();
+    const LayoutSearch search(scenario, report.globalBatch, capacity, query.recompute);
+    rows = search.rows();
+    if (query.listsOwn)
+        search.addOwnRow(rows);
     if (rows.empty())
         throw ScenarioError("",
             "No layout of " + std::to_string(scenario.cluster.workers)
