@@ -7525,6 +7525,36 @@
     </message>
 </context>
 <context>
+    <name>RunStatus</name>
+    <message>
+        <source>Simulating the timing. Nothing is trained.</source>
+        <translation>Die Zeiten werden simuliert. Es wird nichts trainiert.</translation>
+    </message>
+    <message>
+        <source>Measuring the network: %1 of %2 links.</source>
+        <translation>Das Netz wird gemessen: %1 von %2 Links.</translation>
+    </message>
+    <message numerus="yes">
+        <source>Waiting for %n machine(s).</source>
+        <translation>
+            <numerusform>Warten auf %n Rechner.</numerusform>
+            <numerusform>Warten auf %n Rechner.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Starting the processes.</source>
+        <translation>Die Prozesse werden gestartet.</translation>
+    </message>
+    <message>
+        <source>%1 The partial run is saved.</source>
+        <translation>%1 Die bisherigen Daten sind gespeichert.</translation>
+    </message>
+    <message>
+        <source>The run failed: %1</source>
+        <translation>Der Lauf ist gescheitert: %1</translation>
+    </message>
+</context>
+<context>
     <name>RunVerdict</name>
     <message>
         <source>%1 per epoch</source>
@@ -10170,6 +10200,14 @@
     <message>
         <source>The picture has fewer buckets.</source>
         <translation>Das Bild hat weniger Buckets.</translation>
+    </message>
+    <message>
+        <source>timing only</source>
+        <translation>nur Zeiten</translation>
+    </message>
+    <message>
+        <source>The picture shows simulated steps.</source>
+        <translation>Das Bild zeigt simulierte Schritte.</translation>
     </message>
 </context>
 <context>
@@ -16110,6 +16148,10 @@ Kreuz: verworfen. Unterstrichen: Ergebnis verworfen. Getönte Spalte: volle Rund
         <source>Simulating …</source>
         <translation>Simulation läuft …</translation>
     </message>
+    <message>
+        <source>This time is from the run, and the curves are predicted.</source>
+        <translation>Diese Zeit stammt aus dem Lauf, die Kurven sind vorhergesagt.</translation>
+    </message>
 </context>
 <context>
     <name>ringside::DataExportForm</name>
@@ -16278,10 +16320,6 @@ Kreuz: verworfen. Unterstrichen: Ergebnis verworfen. Getönte Spalte: volle Rund
 <context>
     <name>ringside::ExploreControls</name>
     <message>
-        <source>Network preset</source>
-        <translation>Netz-Vorgabe</translation>
-    </message>
-    <message>
         <source>Example questions</source>
         <translation>Beispielfragen</translation>
     </message>
@@ -16304,14 +16342,6 @@ Kreuz: verworfen. Unterstrichen: Ergebnis verworfen. Getönte Spalte: volle Rund
     <message>
         <source>Questions …</source>
         <translation>Fragen …</translation>
-    </message>
-    <message>
-        <source>Reset</source>
-        <translation>Zurücksetzen</translation>
-    </message>
-    <message>
-        <source>Return to the scenario of the Run tab</source>
-        <translation>Zum Szenario des Tabs „Lauf“ zurückkehren</translation>
     </message>
     <message>
         <source>Overlap</source>
@@ -16338,10 +16368,6 @@ Kreuz: verworfen. Unterstrichen: Ergebnis verworfen. Getönte Spalte: volle Rund
         <translation>Top-k-Kompression; nicht mit Overlap oder 16 Bit</translation>
     </message>
     <message>
-        <source>Model</source>
-        <translation>Modell</translation>
-    </message>
-    <message>
         <source>Recomputation</source>
         <translation>Neuberechnung</translation>
     </message>
@@ -16362,8 +16388,8 @@ Kreuz: verworfen. Unterstrichen: Ergebnis verworfen. Getönte Spalte: volle Rund
         <translation>Fester globaler Batch (starke Skalierung)</translation>
     </message>
     <message>
-        <source>Architecture</source>
-        <translation>Architektur</translation>
+        <source>Not changed. %1</source>
+        <translation>Nicht geändert. %1</translation>
     </message>
 </context>
 <context>
@@ -16371,10 +16397,6 @@ Kreuz: verworfen. Unterstrichen: Ergebnis verworfen. Getönte Spalte: volle Rund
     <message>
         <source>How far off is this?</source>
         <translation>Wie genau ist das?</translation>
-    </message>
-    <message>
-        <source>Run it</source>
-        <translation>Starten</translation>
     </message>
     <message>
         <source>Compare</source>
@@ -16393,8 +16415,8 @@ Kreuz: verworfen. Unterstrichen: Ergebnis verworfen. Getönte Spalte: volle Rund
         <translation>Kurve trainieren</translation>
     </message>
     <message>
-        <source>Sends the curves at the cursor, or the selected layout, to the Compare tab</source>
-        <translation>Übergibt die Kurven am Cursor oder das gewählte Layout an den Tab „Vergleich“</translation>
+        <source>Compares the setup with the other curves, or with the best other layout</source>
+        <translation>Vergleicht das Setup mit den anderen Kurven oder mit dem besten anderen Layout</translation>
     </message>
 </context>
 <context>
@@ -16410,6 +16432,18 @@ Kreuz: verworfen. Unterstrichen: Ergebnis verworfen. Getönte Spalte: volle Rund
     <message>
         <source>From the calibration of this computer. Choose a network for the other sliders.</source>
         <translation>Aus der Kalibrierung dieses Rechners. Für die übrigen Regler wählen Sie ein Netz.</translation>
+    </message>
+    <message>
+        <source>Chart</source>
+        <translation>Diagramm</translation>
+    </message>
+    <message>
+        <source>Layouts</source>
+        <translation>Layouts</translation>
+    </message>
+    <message>
+        <source>What if</source>
+        <translation>Was wäre, wenn</translation>
     </message>
 </context>
 <context>
@@ -17115,20 +17149,12 @@ Kreuz: verworfen. Unterstrichen: Ergebnis verworfen. Getönte Spalte: volle Rund
         <translation>Sequenzen pro Schritt, auf allen Replikaten zusammen</translation>
     </message>
     <message>
-        <source>The step time that you measured for the selected layout. It scales all times.</source>
-        <translation>Die Schrittzeit, die Sie für das gewählte Layout gemessen haben. Sie skaliert alle Zeiten.</translation>
-    </message>
-    <message>
         <source>none</source>
         <translation>keiner</translation>
     </message>
     <message>
-        <source>Select a layout, and enter its step time, such as 4.9 s or 800 ms.</source>
-        <translation>Wählen Sie ein Layout und geben Sie seine Schrittzeit ein, etwa 4,9 s oder 800 ms.</translation>
-    </message>
-    <message>
-        <source>A step of %1 is not plausible for this layout. Check the unit and the global batch.</source>
-        <translation>Ein Schritt von %1 ist für dieses Layout nicht plausibel. Prüfen Sie die Einheit und den globalen Batch.</translation>
+        <source>The step time that you measured for the current layout. It scales all times.</source>
+        <translation>Die Schrittzeit, die Sie für das aktuelle Layout gemessen haben. Sie skaliert alle Zeiten.</translation>
     </message>
 </context>
 <context>
@@ -17136,10 +17162,6 @@ Kreuz: verworfen. Unterstrichen: Ergebnis verworfen. Getönte Spalte: volle Rund
     <message>
         <source>Layouts need the model&apos;s layers, but this scenario has only a gradient size.</source>
         <translation>Layouts brauchen die Schichten des Modells, aber dieses Szenario hat nur eine Gradientengröße.</translation>
-    </message>
-    <message>
-        <source>No layout is selected, so the buttons on the right use the sliders&apos; scenario.</source>
-        <translation>Ohne gewähltes Layout verwenden die Schaltflächen rechts das Szenario der Regler.</translation>
     </message>
     <message>
         <source>%1 has no layouts, because it is not a decoder-only transformer. Ringside knows only its size and compute time.</source>
@@ -17154,10 +17176,6 @@ Kreuz: verworfen. Unterstrichen: Ergebnis verworfen. Getönte Spalte: volle Rund
         <translation>Die Layouts werden bewertet …</translation>
     </message>
     <message>
-        <source>Selected: %1 (%2).</source>
-        <translation>Gewählt: %1 (%2).</translation>
-    </message>
-    <message>
         <source>All layouts train on the same global batch. Compute time is assumed to be proportional to the number of samples.</source>
         <translation>Alle Layouts trainieren mit demselben globalen Batch. Die Rechenzeit gilt als proportional zur Zahl der Beispiele.</translation>
     </message>
@@ -17170,12 +17188,48 @@ Kreuz: verworfen. Unterstrichen: Ergebnis verworfen. Getönte Spalte: volle Rund
         <translation>Warum?</translation>
     </message>
     <message>
-        <source>Shows the textbook values of the selected layout beside Ringside&apos;s</source>
-        <translation>Zeigt die Lehrbuchwerte des ausgewählten Layouts neben denen von Ringside</translation>
-    </message>
-    <message>
         <source>These times are for an emulated cluster (%1), not for this computer.</source>
         <translation>Diese Zeiten gelten für einen emulierten Cluster (%1), nicht für diesen Rechner.</translation>
+    </message>
+    <message>
+        <source>Fastest with a safe fit: %1 (%2, %3).</source>
+        <translation>Schnellstes Layout, das sicher passt: %1 (%2, %3).</translation>
+    </message>
+    <message>
+        <source>Fastest: %1 (%2, %3).</source>
+        <translation>Am schnellsten: %1 (%2, %3).</translation>
+    </message>
+    <message>
+        <source>Shows the textbook values of the current layout beside Ringside&apos;s</source>
+        <translation>Zeigt die Lehrbuchwerte des aktuellen Layouts neben denen von Ringside</translation>
+    </message>
+    <message>
+        <source>Not changed. %1</source>
+        <translation>Nicht geändert. %1</translation>
+    </message>
+    <message>
+        <source>Layout: %1</source>
+        <translation>Layout: %1</translation>
+    </message>
+    <message>
+        <source>The global batch must be a multiple of this layout&apos;s %1 replicas.</source>
+        <translation>Der globale Batch muss ein Vielfaches der %1 Replikate dieses Layouts sein.</translation>
+    </message>
+    <message>
+        <source>Enter the step time of the current layout, such as 4.9 s or 800 ms.</source>
+        <translation>Geben Sie die Schrittzeit des aktuellen Layouts ein, etwa 4,9 s oder 800 ms.</translation>
+    </message>
+    <message>
+        <source>A step of %1 is not plausible for this layout. Check the unit and the global batch.</source>
+        <translation>Ein Schritt von %1 ist für dieses Layout nicht plausibel. Prüfen Sie die Einheit und den globalen Batch.</translation>
+    </message>
+    <message>
+        <source>The setup has none of these layouts. Click a row to choose it.</source>
+        <translation>Das Setup hat keines dieser Layouts. Klicken Sie auf eine Zeile, um sie zu wählen.</translation>
+    </message>
+    <message>
+        <source>Simulating …</source>
+        <translation>Simulation läuft …</translation>
     </message>
 </context>
 <context>
@@ -17195,10 +17249,6 @@ Kreuz: verworfen. Unterstrichen: Ergebnis verworfen. Getönte Spalte: volle Rund
     <message>
         <source>Memory per worker</source>
         <translation>Speicher pro Worker</translation>
-    </message>
-    <message>
-        <source>Estimated step time</source>
-        <translation>Geschätzte Schrittzeit</translation>
     </message>
     <message>
         <source>Step time</source>
@@ -17235,6 +17285,18 @@ Kreuz: verworfen. Unterstrichen: Ergebnis verworfen. Getönte Spalte: volle Rund
     <message>
         <source>Time:</source>
         <translation>Zeit:</translation>
+    </message>
+    <message>
+        <source>Layout</source>
+        <translation>Layout</translation>
+    </message>
+    <message>
+        <source>Micro-batch</source>
+        <translation>Mikro-Batch</translation>
+    </message>
+    <message>
+        <source>Current: %1</source>
+        <translation>Aktuell: %1</translation>
     </message>
 </context>
 <context>
@@ -18729,10 +18791,6 @@ Kreuz: verworfen. Unterstrichen: Ergebnis verworfen. Getönte Spalte: volle Rund
         <source>adapted arXiv formula</source>
         <translation>arXiv-Formel, angepasst</translation>
     </message>
-    <message>
-        <source>built-in algorithm</source>
-        <translation>eingebauter Algorithmus</translation>
-    </message>
 </context>
 <context>
     <name>ringside::Presentation</name>
@@ -19121,6 +19179,10 @@ Kreuz: verworfen. Unterstrichen: Ergebnis verworfen. Getönte Spalte: volle Rund
     <message>
         <source>%1 s left</source>
         <translation>noch %1 s</translation>
+    </message>
+    <message>
+        <source>built-in algorithm</source>
+        <translation>eingebauter Algorithmus</translation>
     </message>
 </context>
 <context>
@@ -19754,6 +19816,26 @@ bei %2</translation>
         <source>Training</source>
         <translation>Training</translation>
     </message>
+    <message>
+        <source>global batch %1</source>
+        <translation>globaler Batch %1</translation>
+    </message>
+    <message>
+        <source>⚠ no training: gradient size set</source>
+        <translation>⚠ kein Training: Gradientengröße gesetzt</translation>
+    </message>
+    <message>
+        <source>⚠ no training: too many workers</source>
+        <translation>⚠ kein Training: zu viele Worker</translation>
+    </message>
+    <message>
+        <source>fixed global batch %1</source>
+        <translation>fester globaler Batch %1</translation>
+    </message>
+    <message>
+        <source>⚠ global batch %1, not the fixed %2</source>
+        <translation>⚠ globaler Batch %1 statt der festen %2</translation>
+    </message>
 </context>
 <context>
     <name>ringside::SetupEdits</name>
@@ -19776,6 +19858,10 @@ bei %2</translation>
     <message>
         <source>Restore earlier settings</source>
         <translation>Frühere Einstellungen wiederherstellen</translation>
+    </message>
+    <message>
+        <source>Global batch</source>
+        <translation>Globaler Batch</translation>
     </message>
 </context>
 <context>
@@ -19975,27 +20061,8 @@ bei %2</translation>
         <translation>bereit</translation>
     </message>
     <message>
-        <source>The run failed: %1</source>
-        <translation>Der Lauf ist gescheitert: %1</translation>
-    </message>
-    <message>
-        <source>Starting the processes.</source>
-        <translation>Die Prozesse werden gestartet.</translation>
-    </message>
-    <message>
         <source>busy</source>
         <translation>beschäftigt</translation>
-    </message>
-    <message numerus="yes">
-        <source>Waiting for %n machine(s).</source>
-        <translation>
-            <numerusform>Warten auf %n Rechner.</numerusform>
-            <numerusform>Warten auf %n Rechner.</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>%1 The partial run is saved.</source>
-        <translation>%1 Die bisherigen Daten sind gespeichert.</translation>
     </message>
     <message numerus="yes">
         <source>on %n machine(s)</source>
@@ -20007,10 +20074,6 @@ bei %2</translation>
     <message>
         <source>fork of %1 from step %2</source>
         <translation>Fork von %1 ab Schritt %2</translation>
-    </message>
-    <message>
-        <source>Simulating the timing. Nothing is trained.</source>
-        <translation>Die Zeiten werden simuliert. Es wird nichts trainiert.</translation>
     </message>
     <message>
         <source>Explain</source>
@@ -20041,12 +20104,12 @@ bei %2</translation>
         <translation>angehalten</translation>
     </message>
     <message>
-        <source>Measuring the network: %1 of %2 links.</source>
-        <translation>Das Netz wird gemessen: %1 von %2 Links.</translation>
-    </message>
-    <message>
         <source>The processes and gradients are real, but their times follow from the settings. So the points of Epoch time equal the model by construction; Measure tests the model.</source>
         <translation>Prozesse und Gradienten sind echt, aber ihre Zeiten folgen aus den Einstellungen. Die Punkte der Epochenzeit gleichen daher per Konstruktion dem Modell; „Messen“ prüft das Modell.</translation>
+    </message>
+    <message>
+        <source>not run yet</source>
+        <translation>nicht gestartet</translation>
     </message>
 </context>
 <context>
@@ -20850,37 +20913,14 @@ Warten</translation>
     </message>
 </context>
 <context>
-    <name>ringside::WhatIfModel</name>
-    <message>
-        <source>Change in What if</source>
-        <translation>Änderung in „Was wäre, wenn“</translation>
-    </message>
-</context>
-<context>
     <name>ringside::WhatIfTab</name>
     <message>
         <source>What would help most</source>
         <translation>Was am meisten hilft</translation>
     </message>
     <message>
-        <source>What if</source>
-        <translation>Was wäre, wenn</translation>
-    </message>
-    <message>
         <source>Scenario from What if</source>
         <translation>Szenario aus „Was wäre, wenn“</translation>
-    </message>
-    <message>
-        <source>A run is in progress. Stop it first.</source>
-        <translation>Ein Lauf ist aktiv. Stoppen Sie ihn zuerst.</translation>
-    </message>
-    <message>
-        <source>Layouts</source>
-        <translation>Layouts</translation>
-    </message>
-    <message>
-        <source>Chart</source>
-        <translation>Diagramm</translation>
     </message>
 </context>
 <context>

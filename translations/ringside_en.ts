@@ -176,6 +176,16 @@
     </message>
 </context>
 <context>
+    <name>RunStatus</name>
+    <message numerus="yes">
+        <source>Waiting for %n machine(s).</source>
+        <translation>
+            <numerusform>Waiting for %n machine.</numerusform>
+            <numerusform>Waiting for %n machines.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>ScenarioField</name>
     <message numerus="yes">
         <source>%1 and %n more setting(s)</source>
@@ -630,13 +640,6 @@
 </context>
 <context>
     <name>ringside::StatusStrip</name>
-    <message numerus="yes">
-        <source>Waiting for %n machine(s).</source>
-        <translation>
-            <numerusform>Waiting for %n machine.</numerusform>
-            <numerusform>Waiting for %n machines.</numerusform>
-        </translation>
-    </message>
     <message numerus="yes">
         <source>on %n machine(s)</source>
         <translation>

@@ -219,7 +219,7 @@ def side_by_side(space: Workspace, path: Path) -> None:
     scenario = space.folder / "short.json"
     scenario.write_text(space.cli("scenario show first-run --set training.epochs=3"))
     with space.gui(scenario) as gui:
-        gui.wait_for("Ready")
+        gui.wait_for("per epoch")
         gui.do("action", "Side by side")
         gui.do("choose", "Stragglers", "one straggler × 4")
         gui.do("click", "Start")
@@ -294,7 +294,7 @@ def layouts(space: Workspace, path: Path) -> None:
     with space.gui("--scenario", "llama-3-8b") as gui:
         gui.do("action", "What if tab")
         gui.do("tab", "Layouts")
-        gui.wait_for("Selected: 64")
+        gui.wait_for("safe fit")
         grab(gui, path)
 
 

@@ -5,11 +5,13 @@
 #include "views/explore/explore_controls.h"
 #include "views/explore/explore_window.h"
 #include "views/explore/quantity_slider.h"
-#include "views/session/measurements.h"
+#include "views/window/main_window.h"
+#include "views/window/what_if_tab.h"
 
 #include <QApplication>
 #include <QElapsedTimer>
 #include <QSlider>
+#include <QTemporaryDir>
 #include <QTest>
 
 #include <algorithm>
@@ -70,14 +72,15 @@ int main(int argc, char* argv[]) {
         {"ResNet-50, 16 GPUs", "resnet-50", {"workers=16"}, Slider::Batch},
         {"Llama 3 8B, 16 GPUs", "llama-3-8b", {"workers=16"}, Slider::Latency},
     };
-    Measurements none;
-    ExploreWindow window(none, {}, {});
-    window.resize(1205, 640);
-    window.show();
+    const QTemporaryDir folder;
+    MainWindow gui({{}, folder.filePath("runs")}, folder.filePath("settings.json"));
+    gui.resize(1280, 720);
+    gui.show();
     bool passed = true;
     for (const auto& [name, builtIn, settings, axis] : cases) {
         const auto found = std::ranges::find(builtInScenarios(), builtIn, &BuiltInScenario::name);
-        window.setScenario(withSettings(scenarioFromJson(found->text), settings));
+        gui.part<WhatIfTab>().advise(withSettings(scenarioFromJson(found->text), settings));
+        ExploreWindow& window = *gui.findChild<ExploreWindow*>();
         window.model().setAxis(axis);
         window.model().setPinned(true);
         QTest::qWait(500);

@@ -170,16 +170,16 @@ private slots:
         m_window->tabs().select(Tab::WhatIf);
         WhatIfModel& model = m_window->findChild<ExploreWindow*>()->model();
         Headline* shown = headlineOf<ExploreWindow>();
-        QTRY_VERIFY(shown->text().contains("as with 1 worker"));
+        QTRY_VERIFY(shown->text().startsWith("1.35 s per epoch"));
         for (const double rate : {5e7, 1e7})
             model.move(Slider::Bandwidth, rate);
         QTRY_VERIFY(shown->text().contains("3.1× as long as with 100 Mbit/s (1.35 s)"));
         chooseBaseline(shown, "always Tree");
         model.move(Slider::Workers, 8);
         QTRY_VERIFY(shown->text().contains(" Tree ("));
-        model.undoStack().undo();
+        bench().setup.undoStack().undo();
         QVERIFY(model.question().baseline.heldRival == ArchitectureKind::Tree);
-        model.reset();
+        bench().setup.reset();
         QVERIFY(!model.question().baseline.heldRival);
     }
 

@@ -1,13 +1,26 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/charts/answer_model.h"
 
-#include "engine/scenario/workload.h"
 #include "views/portable/charts/simulated_result.h"
+#include "views/portable/whatif/adjusted_setup.h"
 #include "views/scenario/background_estimates.h"
+#include "views/session/short_simulation.h"
 
 #include <utility>
 
 namespace ringside {
+
+std::optional<AnswerModel::Question> AnswerModel::questionOf(const ComparedSetup& setup) {
+    if (!runErrors(setup.scenario).empty())
+        return std::nullopt;
+    Question question{
+        {setup.scenario, setup.baseline, setup.note}, simulationInput(setup.scenario)};
+    if (!question.ownInput && !exceedsData(setup.scenario))
+        return std::nullopt;
+    if (setup.baseline)
+        question.baselineInput = simulationInput(setup.baseline->scenario);
+    return question;
+}
 
 AnswerModel::AnswerModel() {
     const auto publish = [this] {
@@ -37,8 +50,7 @@ void AnswerModel::ask(std::optional<Question> question) {
     compose();
 }
 
-/// The times come first, because the cause needs further simulations. A timing study's own run is
-/// such a simulation already.
+/// The times come first, because the cause needs further simulations.
 void AnswerModel::simulate() {
     if (!m_sides[0].input && !m_sides[1].input)
         return m_job.cancel();
@@ -50,8 +62,7 @@ void AnswerModel::simulate() {
                 result = timeOfEstimate(input->scenario,
                     estimates->estimator(job.keepGoing)({*input}, answerEffort).front());
         job.post([this, sides] { m_sides = sides; });
-        if (const std::optional<ModelInput>& own = sides[0].input;
-            own && needsCause && supports(own->scenario, Capability::Training))
+        if (const std::optional<ModelInput>& own = sides[0].input; own && needsCause)
             job.post(
                 [this, verdict = simulatedVerdict(*own, job.keepGoing)] { m_verdict = verdict; });
     });

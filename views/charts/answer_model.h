@@ -20,6 +20,9 @@ public:
         bool hasPrice = true;
     };
 
+    /// For a setup that has not run; none if it cannot run, or if only a run can tell its time.
+    static std::optional<Question> questionOf(const ComparedSetup&);
+
     AnswerModel();
 
     /// Only what differs from the previous question is computed again.

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/charts/run_results.h"
 
+#include "engine/scenario/workload.h"
 #include "views/charts/chart_catalog.h"
 #include "views/charts/live_epoch.h"
 #include "views/portable/charts/simulated_result.h"
@@ -66,10 +67,8 @@ RunResults::RunResults(const Session& session, const Measurements& measurements)
 }
 
 void RunResults::setSetup(const ComparedSetup& setup) {
-    const bool isOtherBaseline = haveSameSettings(setup.scenario, m_tried.latestSetup().scenario);
     m_tried.setSetup(setup);
-    if (isOtherBaseline) // otherwise the session's scenario changes next
-        refresh(OnEpochTime);
+    refresh(OnEpochTime);
 }
 
 void RunResults::setStep(std::optional<Step> step) {
@@ -86,6 +85,11 @@ bool RunResults::showsRun() const {
     return m_session.state() != SessionState::Idle || m_session.showsScenario();
 }
 
+const SetupAnswer* RunResults::answerFor(const ComparedSetup& setup) const {
+    const bool isKnown = answer().own.value || !answer().own.fits;
+    return isKnown && offersBaselines() && m_tried.latestSetup() == setup ? &answer() : nullptr;
+}
+
 bool RunResults::offersBaselines() const {
     const TriedRow* row = m_tried.displayed();
     return !(row && row->phase.isDisrupted()) && *m_tried.shownSetup() == m_tried.latestSetup();
@@ -97,6 +101,20 @@ std::optional<ModelInput> RunResults::modelInput() const {
     return illustrated
         ? simulationInput(*illustrated)
         : modelInputOfPhase(store, store.phases()[store.phaseOf(m_step)], m_measurements);
+}
+
+std::optional<Forecast> RunResults::prediction() const {
+    const Scenario& scenario = m_session.scenario();
+    if (!supports(scenario, Capability::Prediction))
+        return std::nullopt;
+    std::optional<Forecast> known = forecast(
+        modelled(scenario, m_measurements), scenario.architecture.kind, scenario.cluster.workers);
+    if (const std::optional<double> value = answer().own.value;
+        known && value && simulationInput(scenario))
+        known->epochSeconds = supports(scenario, Capability::GpuCosts)
+            ? known->epochSeconds * comparedValue(scenario, known->stepSeconds) / *value
+            : *value;
+    return known ? std::optional(asReported(*known)) : std::nullopt;
 }
 
 CurveRequests RunResults::curveRequests() const {
@@ -195,7 +213,7 @@ std::optional<AnswerModel::Question> RunResults::question() const {
     const RunStore& store = m_session.store();
     const TriedRow* row = m_tried.displayed();
     if (!row && (store.empty() || !showsRun()))
-        return std::nullopt;
+        return AnswerModel::questionOf(m_tried.latestSetup());
     const std::size_t index = store.phaseOf(m_step);
     const Phase& phase = row ? row->phase : store.phases()[index];
     if (phase.isDisrupted())

@@ -6,6 +6,7 @@
 #include "views/charts/run_tally.h"
 #include "views/charts/tried_file.h"
 #include "views/charts/tried_log.h"
+#include "views/scenario/forecast.h"
 
 #include <QObject>
 
@@ -37,13 +38,19 @@ public:
     /// Whether the session's run has the settings of the setup bar, or is still in progress.
     bool showsRun() const;
 
+    /// Of the run on screen; without one, of the setup. What if shows it too.
     const SetupAnswer& answer() const { return m_answers.answer(); }
+    /// answer() if it is known and about this setup, and otherwise null.
+    const SetupAnswer* answerFor(const ComparedSetup&) const;
     bool isAnswerPending() const { return m_answers.isPending(); }
     /// Whether the answer is about the setup bar's settings, so that its baseline can be chosen.
     bool offersBaselines() const;
     /// What the answer's calculation is about; none during a fault, and before the run has begun.
     std::optional<ModelInput> modelInput() const;
+    /// Of the setup, with the answer's time once that is known.
+    std::optional<Forecast> prediction() const;
     PriceModel& price() { return m_answers.price(); }
+    const PriceModel& price() const { return m_answers.price(); }
     /// Null until the first rows of a run have been added up.
     const RunTotalsPointer& totals() const { return m_feed.totals(); }
     const TriedLog& tried() const { return m_tried; }

@@ -6,6 +6,7 @@
 #include "engine/scenario/code/python_code.h"
 #include "engine/scenario/code/script_trace.h"
 #include "engine/scenario/presets/cluster_links.h"
+#include "engine/scenario/worker_limit.h"
 #include "engine/scenario/workload.h"
 #include "views/charts/price_chart.h"
 #include "views/code/consent_dialog.h"
@@ -48,6 +49,14 @@ ReadyMadePair scriptPair(const Scenario& scenario) {
     setNetworkSpeed(slower.cluster, {std::max(1e3, link.bandwidthBitsPerS / 10), link.latencyS});
     return {.variants = {{}, Variant().withEdit(scenario, slower)},
         .charts = {{{ChartKind::Waiting}, {ChartKind::StepTimes}}}};
+}
+
+std::vector<Variant> fixedVariants(const std::vector<Scenario>& scenarios) {
+    std::vector<Variant> variants;
+    variants.reserve(scenarios.size());
+    for (const Scenario& scenario : scenarios)
+        variants.push_back({.origin = scenario});
+    return variants;
 }
 
 /// The first variant takes a newly chosen architecture, unless the variants have it already.
@@ -188,6 +197,14 @@ void ComparePage::setCurrent(const ScenarioRequest& current) {
         change([](Comparison::Settings&) {});
 }
 
+/// The results of the earlier setup return with it.
+void ComparePage::showEvent(QShowEvent*) {
+    if (m_comparison.settings().current == m_current || m_sweep.isOpen() || m_comparison.running())
+        refresh();
+    else
+        change([](Comparison::Settings&) {});
+}
+
 void ComparePage::setLibrary(const std::vector<LibraryEntry>& runs) {
     m_variants->setLibrary(runs);
     m_savedFiles.clear();
@@ -245,31 +262,37 @@ void ComparePage::showSavedRuns(QStringList files) {
         {.variants = {{.runFile = files[0].toStdString()}, {.runFile = files[1].toStdString()}}});
 }
 
-void ComparePage::showScenarios(const std::vector<Scenario>& scenarios) {
+void ComparePage::addVariants(const std::vector<Variant>& added) {
     std::vector<Variant> variants = m_comparison.settings().variants;
-    if (variants.front() != Variant{.origin = scenarios.front()})
+    if (std::exchange(m_addedTo, m_current) != m_current || variants.front() != added.front()
+        || added.size() > 2)
         variants.clear();
     variants.resize(std::min(variants.size(), Comparison::maxReplayed - 1));
-    for (const Scenario& scenario : scenarios)
-        if (variants.size() < 2 || std::ranges::count(variants, Variant{.origin = scenario}) == 0)
-            variants.push_back({.origin = scenario});
+    for (const Variant& variant : added)
+        if (variants.size() < 2 || std::ranges::count(variants, variant) == 0)
+            variants.push_back(variant);
     showPair({.variants = variants});
+    const auto isLarge = [](const Scenario& one) { return one.cluster.workers > maxListedWorkers; };
+    if (!added.front().origin && std::ranges::any_of(m_comparison.scenarios(), isLarge))
+        change([this](Comparison::Settings& settings) {
+            m_usersSource = std::exchange(settings.source, RunSource::Timing);
+        });
+}
+
+void ComparePage::showScenarios(const std::vector<Scenario>& scenarios) {
+    addVariants(fixedVariants(scenarios));
 }
 
 void ComparePage::runScenarios(const std::vector<Scenario>& scenarios) {
     if (m_sweep.running())
         return change({}); // says so
-    std::vector<Variant> variants;
-    variants.reserve(scenarios.size());
-    for (const Scenario& scenario : scenarios)
-        variants.push_back({.origin = scenario});
     const bool simulates = std::ranges::all_of(scenarios, [](const Scenario& scenario) {
         return scenario.cluster.emulate && scenario.cluster.compute.kind != ComputeKind::Measured
             && (!scenario.python || scriptOf(scenario));
     });
     const RunSource usersSource = m_usersSource.value_or(m_comparison.settings().source);
     m_usersSource = simulates ? RunSource::Simulated : RunSource::Processes; // showPair() takes it
-    showPair({.variants = variants});
+    showPair({.variants = fixedVariants(scenarios)});
     m_usersSource = usersSource;
     if (!m_comparison.hasAllResults() && !m_comparison.running())
         start();

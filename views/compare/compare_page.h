@@ -35,7 +35,7 @@ public:
     ComparePage(const Measurements& measurements, const SessionPaths& paths, const QString& sweeps);
     ~ComparePage() override;
 
-    /// While the page is hidden, the runs on it keep their scenario.
+    /// A sweep keeps its scenario, and so do runs in progress while the page is hidden.
     void setCurrent(const ScenarioRequest& current);
     void setLibrary(const std::vector<LibraryEntry>& runs);
     void setTheme(const Theme& theme);
@@ -44,7 +44,9 @@ public:
     void showPair(const ReadyMadePair& pair);
     /// Missing files are filled in with the newest saved runs.
     void showSavedRuns(QStringList files = {});
-    /// Adds the later scenarios to the variants if the first one is their baseline already.
+    /// Adds the second of a pair if the first is the baseline already; otherwise replaces all.
+    void addVariants(const std::vector<Variant>& added);
+    /// The same for scenarios that keep their own settings.
     void showScenarios(const std::vector<Scenario>& scenarios);
     /// Compares exactly these scenarios, and starts what has no results yet. Emulated ones are
     /// simulated, which gives the same times sooner.
@@ -82,7 +84,7 @@ signals:
 
 protected:
     void keyPressEvent(QKeyEvent* event) override;
-    void showEvent(QShowEvent*) override { refresh(); }
+    void showEvent(QShowEvent*) override;
 
 private:
     void connectToolbar();
@@ -101,6 +103,7 @@ private:
     SweepRunner m_sweep;
     AnswerModel m_answers;
     ScenarioRequest m_current;
+    ScenarioRequest m_addedTo; ///< the setup at the last addVariants()
     QStringList m_savedFiles; ///< newest first
     Theme m_theme = Theme::light();
     bool m_autoplay = true, m_grid = false;

@@ -8,6 +8,7 @@
 #include "views/explore/equation_text.h"
 #include "views/explore/what_if_chart.h"
 #include "views/explore/what_if_model.h"
+#include "views/portable/charts/simulated_result.h"
 #include "views/portable/whatif/conclusion_text.h"
 #include "views/widgets/headline.h"
 #include "views/widgets/plain_label.h"
@@ -15,21 +16,22 @@
 #include "views/widgets/screen_reader.h"
 
 #include <QBoxLayout>
-#include <QGuiApplication>
 #include <QPushButton>
 #include <QScrollArea>
+#include <QScrollBar>
 
 #include <algorithm>
 #include <cmath>
 
 namespace ringside {
 
-CurvesPage::CurvesPage(WhatIfModel& model, const Measurements& measurements, AdvicePanel* advice)
+CurvesPage::CurvesPage(WhatIfModel& model, RunResults& results, AdvicePanel* advice)
     : m_model(model)
-    , m_measurements(measurements)
+    , m_results(results)
+    , m_measurements(results.measurements())
     , m_conclusion(new Headline)
     , m_chart(new WhatIfChart(model))
-    , m_priceChart(new PriceChart(m_price, m_chart))
+    , m_priceChart(new PriceChart(results.price(), m_chart))
     , m_cursorTitle(new ElidedLabel("panelTitle"))
     , m_bars(new CursorBars)
     , m_whyButton(new QPushButton(tr("Why?")))
@@ -60,22 +62,16 @@ CurvesPage::CurvesPage(WhatIfModel& model, const Measurements& measurements, Adv
         m_runs = runsOnCurves(m_runsQuestion = m_model.question(), m_measurements);
         showCurves();
     });
-    m_priceDelay.setSingleShot(true);
-    m_priceDelay.setInterval(100);
-    connect(&m_priceDelay, &QTimer::timeout, this, [this] {
-        if (QGuiApplication::mouseButtons() != Qt::NoButton)
-            return m_priceDelay.start();
-        if (!m_priced.empty())
-            m_price.setPair(m_priced[0], m_priced[1]);
-        showHeadline();
+    connect(&results, &RunResults::changed, this, [this] {
+        if (isVisible())
+            showHeadline();
     });
-    connect(&m_price, &PriceModel::changed, this, &CurvesPage::showHeadline);
     connect(
         m_conclusion, &Headline::priceClicked, this, [this] { m_priceChart->toggle(m_answer); });
     connect(&m_model, &WhatIfModel::questionChanged, m_priceChart, &PriceChart::dismiss);
-    m_conclusion->baselines()->setEntries([this] { return m_model.question().baselines(); });
+    m_conclusion->baselines()->setEntries([this] { return baselineEntries(m_model.setup()); });
     connect(
-        m_conclusion->baselines(), &BaselineButton::chosen, &m_model, &WhatIfModel::setBaseline);
+        m_conclusion->baselines(), &BaselineButton::chosen, &m_model, &WhatIfModel::baselineChosen);
     const auto findRuns = qOverload<>(&QTimer::start);
     connect(&m_measurements, &Measurements::changed, &m_runsDelay, findRuns);
     connect(&m_model, &WhatIfModel::questionChanged, &m_runsDelay, findRuns);
@@ -144,23 +140,11 @@ void CurvesPage::setTheme(const Theme& theme) {
 
 void CurvesPage::showCurves() {
     const std::optional<WhatIfCurves>& previous = m_model.previous();
-    const std::optional<WhatIfCurves> curves = m_model.curves() && m_model.cursor()
+    const std::optional<WhatIfCurves>& curves = m_shown = m_model.curves() && m_model.cursor()
         ? withCursorPoints(*m_model.curves(), *m_model.cursor())
         : m_model.curves();
     const WhatIfQuestion& question = m_model.question();
     const CurveAnalysis analysis = curves ? analyzeCurves(*curves) : CurveAnalysis();
-    const bool isTrained = question.result == WhatIfResult::TimeToTarget;
-    const std::optional<WhatIfCurves>& cursor = m_model.cursor();
-    if (!isTrained)
-        m_answer = cursor ? whatIfAnswer(*cursor, curves ? &*curves : nullptr)
-                          : SetupAnswer{.lead = tr("Computing …")};
-    else if (curves && !curves->isPending)
-        m_answer = whatIfAnswer(trainedAtCursor(question, *curves), &*curves, m_model.target());
-    else
-        m_answer = {.lead = m_model.training().running()
-                ? tr("Training …")
-                : tr("Only training can tell. Press “Train curve”.")};
-    updatePrice();
     showHeadline();
 
     if (!m_runs.empty() && !haveSameCurves(question, m_runsQuestion))
@@ -175,23 +159,34 @@ void CurvesPage::showCurves() {
     m_cursorTitle->setText(m_bars->title());
 }
 
-void CurvesPage::updatePrice() {
+/// The window's answer, unless the chart plots another result. Until that answer is known, as
+/// during a drag, the cursor's points stand in for its simulations.
+SetupAnswer CurvesPage::answer() const {
+    const WhatIfQuestion& question = m_model.question();
+    const WhatIfCurves* curves = m_shown ? &*m_shown : nullptr;
+    if (question.result == WhatIfResult::TimeToTarget && curves && !curves->isPending)
+        return whatIfAnswer(trainedAtCursor(question, *curves), curves, m_model.target());
+    if (question.result == WhatIfResult::TimeToTarget)
+        return {.lead = m_model.training().running()
+                ? tr("Training …")
+                : tr("Only training can tell. Press “Train curve”.")};
     const std::optional<WhatIfCurves>& cursor = m_model.cursor();
-    std::vector<Scenario> pair;
-    if (cursor && cursor->baseline && m_answer.baseline
-        && m_model.question().result != WhatIfResult::TimeToTarget)
-        pair = {cursor->baseline.value_or(WhatIfPoint()).setup.scenario,
-            cursor->curves[0].points.begin()->second.setup.scenario};
-    if (std::exchange(m_priced, pair) == pair)
-        return;
-    m_price.clear();
-    m_priceDelay.start();
+    if (!cursor)
+        return {.lead = tr("Computing …")};
+    const SetupAnswer* shared = m_results.answerFor(m_model.setup());
+    const bool isShared = shared && question.result == resultsOf(m_model.own()).front();
+    SetupAnswer answer
+        = isShared ? withFindings(*shared, *cursor, curves) : whatIfAnswer(*cursor, curves);
+    if (isShared && !simulationInput(m_model.setup().scenario))
+        answer.cause.prepend(tr("This time is from the run, and the curves are predicted.") + u' ');
+    if (shared && !(m_results.price().isMemory() && question.result == WhatIfResult::Memory))
+        answer.price = shared->price;
+    return answer;
 }
 
 void CurvesPage::showHeadline() {
-    const bool repeats = m_price.isMemory() && m_model.question().result == WhatIfResult::Memory;
-    m_answer.price = repeats ? PriceLine() : m_price.line();
-    m_conclusion->setAnswer(m_answer, !m_model.own().isOneComputer());
+    m_answer = answer();
+    m_conclusion->setAnswer(m_answer, !m_model.own().isOneComputer() || m_answer.factor);
     m_priceChart->follow(m_answer);
     showWhy();
 }
@@ -206,11 +201,14 @@ void CurvesPage::showWhy() {
         return m_why->setPlainText(tr("Simulating …"));
     const WhatIfPoint& point = cursor->curves[0].points.begin()->second;
     const QString& price = m_answer.price.explanation;
-    m_why->setHtml(
-        (price.isEmpty() ? price : QStringLiteral("<p>%1</p>").arg(price.toHtmlEscaped()))
+    const QString html
+        = (price.isEmpty() ? price : QStringLiteral("<p>%1</p>").arg(price.toHtmlEscaped()))
         + (cursor->result == WhatIfResult::Memory ? memoryText(point.setup.scenario)
                                                   : equationText(point.setup.scenario, point.input,
-                                                      point.estimate, m_measurements, m_theme)));
+                                                      point.estimate, m_measurements, m_theme));
+    const int position = m_why->verticalScrollBar()->value(); // a live run updates the answer
+    m_why->setHtml(html);
+    m_why->verticalScrollBar()->setValue(position);
 }
 
 void CurvesPage::speakCursor() {

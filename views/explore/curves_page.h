@@ -2,7 +2,7 @@
 #pragma once
 
 #include "views/charts/curve_runs.h"
-#include "views/charts/price_model.h"
+#include "views/charts/run_results.h"
 #include "views/figure/figure.h"
 #include "views/portable/theme/theme.h"
 #include "views/portable/whatif/conclusion_text.h"
@@ -31,7 +31,7 @@ class CurvesPage : public QWidget {
     Q_OBJECT
 public:
     /// Takes ownership of `advice`.
-    CurvesPage(WhatIfModel& model, const Measurements& measurements, AdvicePanel* advice);
+    CurvesPage(WhatIfModel& model, RunResults& results, AdvicePanel* advice);
 
     void setTheme(const Theme& theme);
     WhatIfChart& chart() const { return *m_chart; }
@@ -49,7 +49,7 @@ protected:
 private:
     QWidget* createBreakdown();
     void showCurves();
-    void updatePrice();
+    SetupAnswer answer() const;
     void showHeadline();
     void showWhy();
     void arrangeDetails();
@@ -58,14 +58,14 @@ private:
     void openRun(ArchitectureKind kind, double position);
 
     WhatIfModel& m_model;
+    const RunResults& m_results;
     const Measurements& m_measurements;
     Theme m_theme = Theme::light();
     std::vector<CurveRuns> m_runs;
     WhatIfQuestion m_runsQuestion; ///< that m_runs belong to
-    QTimer m_runsDelay, m_priceDelay;
+    QTimer m_runsDelay;
     SetupAnswer m_answer;
-    PriceModel m_price;
-    std::vector<Scenario> m_priced; ///< the baseline and the cursor, or nothing
+    std::optional<WhatIfCurves> m_shown; ///< with the cursor's points
     Headline* m_conclusion;
     WhatIfChart* m_chart;
     PriceChart* m_priceChart;

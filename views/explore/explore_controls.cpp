@@ -7,7 +7,6 @@
 #include "engine/scenario/workload.h"
 #include "views/explore/quantity_slider.h"
 #include "views/explore/what_if_model.h"
-#include "views/portable/scenario/model_list.h"
 #include "views/scenario/choice_list.h"
 #include "views/scenario/fixed_width_box.h"
 #include "views/widgets/plain_label.h"
@@ -17,7 +16,6 @@
 #include <QComboBox>
 #include <QEvent>
 #include <QLabel>
-#include <QPushButton>
 #include <QScrollArea>
 #include <QStyle>
 #include <QVBoxLayout>
@@ -27,25 +25,19 @@
 namespace ringside {
 
 ExploreControls::ExploreControls(WhatIfModel& model)
-    : m_model(model)
-    , m_kind(new FixedWidthBox<ArchitectureBox>(tr("Architecture"), 20, nullptr)) {
+    : m_model(model) {
     setObjectName(QStringLiteral("ground"));
     auto* column = new QVBoxLayout(this);
     column->setContentsMargins(0, 0, 4, 0);
     column->setSpacing(3);
     addExamples();
-    addModels();
-    m_gpu = addList(tr("GPU"), gpuChoices);
-    column->addWidget(m_kind);
+    m_gpu = addList(tr("GPU"), gpuChoices());
     addSwitches();
     for (const SliderInfo& info : allSliders()) {
         if (info.slider == Slider::LearningRate)
             addTarget();
         if (info.slider == Slider::RackBandwidth)
-            m_interconnect = addList(tr("Link inside a node"), interconnectChoices);
-        if (info.slider == Slider::Bandwidth)
-            m_network = addList(tr("Network preset"),
-                [this] { return networkChoices(m_model.own().setup.scenario); });
+            m_interconnect = addList(tr("Link inside a node"), interconnectChoices());
         addSlider(info);
         if (info.slider == Slider::Straggler)
             column->addWidget(m_otherStragglers = wrappedLabel({}, "secondary", this));
@@ -54,8 +46,6 @@ ExploreControls::ExploreControls(WhatIfModel& model)
     for (QComboBox* list : findChildren<QComboBox*>())
         list->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
 
-    connect(m_kind, &QComboBox::activated, this,
-        [this] { m_model.setRequest(m_model.question().request.with(m_kind->kind())); });
     connect(&m_model, &WhatIfModel::questionChanged, this, &ExploreControls::showQuestion);
 }
 
@@ -93,39 +83,30 @@ void ExploreControls::addSlider(const SliderInfo& info) {
         slider->setToolTip(tr("Slows one worker down by this factor"));
     }
     layout()->addWidget(slider);
-    connect(slider, &QuantitySlider::moved, this,
-        [this, slider, which] { m_model.move(which, slider->value()); });
+    connect(slider, &QuantitySlider::moved, this, [this, slider, which] {
+        if (const QString refusal = m_model.move(which, slider->value()); !refusal.isEmpty()) {
+            slider->setValue(sliderValue(which, m_model.own().setup));
+            slider->showError(tr("Not changed. %1").arg(refusal));
+        }
+    });
     connect(slider, &QuantitySlider::touched, this, [this, which] { m_model.touch(which); });
 }
 
-QComboBox* ExploreControls::addList(
-    const QString& name, const std::function<std::vector<Choice>()>& choices) {
+QComboBox* ExploreControls::addList(const QString& name, const std::vector<Choice>& choices) {
     auto* list = new QComboBox;
     list->setAccessibleName(name);
     list->setToolTip(name);
     list->addItem(name + QStringLiteral(" …"));
-    addChoices(list, choices());
+    addChoices(list, choices);
     list->setMaxVisibleItems(list->count());
     layout()->addWidget(list);
     connect(list, &QComboBox::activated, this, [this, choices](int index) {
         if (index > 0)
-            m_model.setRequest(
-                m_model.question().request.withEdit(choices()[std::size_t(index - 1)].apply));
+            m_model.setRequest(m_model.request().withEdit(choices[std::size_t(index - 1)].apply));
         else
             showQuestion();
     });
     return list;
-}
-
-void ExploreControls::addModels() {
-    m_workload = new QComboBox;
-    m_workload->setAccessibleName(tr("Model"));
-    m_workload->setMaxVisibleItems(30);
-    layout()->addWidget(m_workload);
-    connect(m_workload, &QComboBox::activated, this, [this](int index) {
-        const WhatIfRequest& request = m_model.question().request;
-        m_model.setRequest(request.withModel(ModelList(request.choices()).choose(index)));
-    });
 }
 
 void ExploreControls::addExamples() {
@@ -136,19 +117,12 @@ void ExploreControls::addExamples() {
         list->addItem(example.text);
     list->setMaxVisibleItems(list->count());
     list->view()->setMinimumWidth(list->sizeHint().width());
-    auto* reset = new QPushButton(tr("Reset"));
-    reset->setObjectName(QStringLiteral("link"));
-    reset->setToolTip(tr("Return to the scenario of the Run tab"));
-    auto* row = new QHBoxLayout;
-    static_cast<QBoxLayout*>(layout())->addLayout(row);
-    row->addWidget(list, 1);
-    row->addWidget(reset);
-    connect(reset, &QPushButton::clicked, &m_model, &WhatIfModel::reset);
+    layout()->addWidget(list);
     connect(list, &QComboBox::activated, this, [this, list](int index) {
         list->setCurrentIndex(0);
         if (index == 0)
             return;
-        m_model.ask(exampleQuestions()[std::size_t(index - 1)].question);
+        m_model.ask(exampleQuestions()[std::size_t(index - 1)]);
         emit exampleChosen();
     });
 }
@@ -162,7 +136,7 @@ void ExploreControls::addSwitches() {
         box->setToolTip(name);
         row->addWidget(box);
         connect(box, &QCheckBox::clicked, this, [this, edit](bool on) {
-            m_model.setRequest(std::invoke(edit, m_model.question().request, on));
+            m_model.setRequest(std::invoke(edit, m_model.request(), on));
         });
         return box;
     };
@@ -242,30 +216,15 @@ void ExploreControls::showQuestion() {
     m_bound->setChecked(architecture.stalenessBound.has_value());
     m_bound->setVisible(updatesOnArrival(architecture.kind));
     m_fixedBatch->setChecked(question.request.fixedGlobalBatch() > 0);
-    m_fixedBatch->setVisible(m_isBesideChart || m_fixedBatch->isChecked());
 }
 
 void ExploreControls::showLists(const Scenario& scenario, const std::vector<Slider>& sliders) {
-    m_kind->showFor(scenario);
-    const ModelList models(m_model.question().request.choices());
-    m_workload->clear();
-    addChoices(m_workload, models.choices());
-    m_workload->setCurrentIndex(models.current());
     const GpuPreset* gpu = gpuPresetOf(scenario.cluster);
     m_gpu->setCurrentIndex(gpu ? int(gpu - gpuPresets().data()) + 1 : 0);
     m_gpu->setVisible(supports(scenario, Capability::GpuCosts) || gpu);
     m_interconnect->setCurrentIndex(matching(interconnectChoices(), scenario) + 1);
     m_interconnect->setVisible(
         scenario.cluster.gpusPerNode && std::ranges::count(sliders, Slider::RackBandwidth) > 0);
-    const QString unlisted = unlistedNetworkName(scenario);
-    const std::vector<Choice> networks = networkChoices(scenario);
-    m_network->clear();
-    m_network->addItem(
-        unlisted.isEmpty() ? m_network->accessibleName() + QStringLiteral(" …") : unlisted);
-    addChoices(m_network, networks);
-    m_network->setCurrentIndex(matching(networks, scenario) + 1);
-    m_network->setVisible(
-        m_model.own().isOneComputer() || std::ranges::count(sliders, Slider::Bandwidth) > 0);
 }
 
 } // namespace ringside

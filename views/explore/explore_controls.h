@@ -20,13 +20,12 @@ class QuantitySlider;
 class WhatIfModel;
 class WhatIfRequest;
 
-/// The sliders, presets and example questions that edit the question of What if.
+/// The sliders, presets and example questions that edit the setup in What if.
 class ExploreControls : public QWidget {
     Q_OBJECT
 public:
     explicit ExploreControls(WhatIfModel& model);
 
-    void setTheme(const Theme& theme) { m_kind->setTheme(theme); }
     /// Beside the chart, it shows the sliders that change its result, and marks that of its axis.
     void setBesideChart(bool beside);
     QuantitySlider& slider(Slider which) const { return *m_sliders.at(which); }
@@ -42,8 +41,7 @@ protected:
 private:
     void addSlider(const SliderInfo& info);
     /// The first entry stands for values that match no choice.
-    QComboBox* addList(const QString& name, const std::function<std::vector<Choice>()>& choices);
-    void addModels();
+    QComboBox* addList(const QString& name, const std::vector<Choice>& choices);
     void addExamples();
     void addSwitches();
     void addTarget();
@@ -53,8 +51,7 @@ private:
     WhatIfModel& m_model;
     bool m_isBesideChart = true;
     QWidget* m_scrollArea = nullptr;
-    ArchitectureBox* m_kind;
-    QComboBox *m_workload{}, *m_network{}, *m_interconnect{}, *m_gpu{};
+    QComboBox *m_interconnect{}, *m_gpu{};
     QCheckBox *m_overlap{}, *m_halfPrecision{}, *m_topK{}, *m_fixedBatch{}, *m_recompute{},
         *m_bound{};
     std::map<Slider, QuantitySlider*> m_sliders;

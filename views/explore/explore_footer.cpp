@@ -35,14 +35,9 @@ ExploreFooter::ExploreFooter()
     row->addWidget(m_train);
     auto* compare = new QPushButton(tr("Compare"));
     compare->setToolTip(
-        tr("Sends the curves at the cursor, or the selected layout, to the Compare tab"));
+        tr("Compares the setup with the other curves, or with the best other layout"));
     connect(compare, &QPushButton::clicked, this, &ExploreFooter::compareWanted);
     row->addWidget(compare);
-    auto* run = new QPushButton(tr("Run it"));
-    run->setObjectName(QStringLiteral("run"));
-    run->setProperty("primary", true);
-    row->addWidget(run);
-    connect(run, &QPushButton::clicked, this, &ExploreFooter::adopted);
 }
 
 void ExploreFooter::setState(const State& state) {

@@ -23,7 +23,6 @@ public:
     void setState(const State& state);
 
 signals:
-    void adopted();
     void compareWanted();
     void trainingToggled();
     void validationWanted();

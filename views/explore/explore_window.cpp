@@ -13,33 +13,44 @@
 #include "views/explore/what_if_chart.h"
 #include "views/portable/words/catalog_words.h"
 #include "views/scenario/forecast.h"
+#include "views/session/short_simulation.h"
 #include "views/widgets/screen_room.h"
 
 #include <QStackedWidget>
+#include <QTabBar>
 #include <QVBoxLayout>
 
 #include <algorithm>
 
 namespace ringside {
 
-ExploreWindow::ExploreWindow(
-    Measurements& measurements, const QString& coordinator, const QString& runs, QWidget* parent)
+ExploreWindow::ExploreWindow(RunResults& results, Measurements& measurements,
+    const QString& coordinator, const QString& runs, QWidget* parent)
     : QWidget(parent)
+    , m_results(results)
     , m_measurements(measurements)
     , m_model(measurements)
     , m_trials(coordinator, runs)
     , m_controls(new ExploreControls(m_model))
+    , m_tabs(new QTabBar)
     , m_pages(new QStackedWidget)
     , m_advice(new AdvicePanel(measurements, m_trials))
-    , m_curves(new CurvesPage(m_model, measurements, m_advice))
+    , m_curves(new CurvesPage(m_model, results, m_advice))
     , m_footer(new ExploreFooter) {
     setObjectName(QStringLiteral("explore"));
     m_pages->addWidget(m_curves);
     m_pages->addWidget(new QWidget); // see layoutsPage()
+    for (const QString& title : {tr("Chart"), tr("Layouts")})
+        m_tabs->addTab(title);
+    m_tabs->setAccessibleName(tr("What if"));
+    m_tabs->setDrawBase(false);
+    auto* side = new QVBoxLayout;
+    side->addWidget(m_tabs);
+    side->addWidget(m_controls->createScrollArea(), 1);
     auto* middle = new QHBoxLayout;
     middle->setContentsMargins(10, 6, 10, 6);
     middle->setSpacing(10);
-    middle->addWidget(m_controls->createScrollArea(), 1);
+    middle->addLayout(side, 1);
     middle->addWidget(m_pages, 4);
     auto* column = new QVBoxLayout(this);
     column->setContentsMargins({});
@@ -62,18 +73,12 @@ void ExploreWindow::resizeEvent(QResizeEvent*) {
 LayoutsPage& ExploreWindow::layoutsPage() {
     if (m_layouts)
         return *m_layouts;
-    m_layouts = new LayoutsPage;
+    m_layouts = new LayoutsPage(m_model, m_results);
     m_layouts->setTheme(m_theme);
     auto* holder = new QVBoxLayout(m_pages->widget(int(Page::Layouts)));
     holder->setContentsMargins({});
     holder->addWidget(m_layouts);
     connect(m_layouts, &LayoutsPage::changed, this, &ExploreWindow::showState);
-    connect(
-        m_layouts, &LayoutsPage::transformerWanted, this, [this](const TransformerPreset& preset) {
-            m_model.setRequest(m_model.question().request.withEdit(
-                [&](Scenario& edited) { edited = withTransformer(scenario(), preset); }));
-        });
-    connect(m_layouts, &LayoutsPage::runWanted, this, &ExploreWindow::adopt);
     return *m_layouts;
 }
 
@@ -81,9 +86,9 @@ void ExploreWindow::connectParts() {
     connect(&m_model, &WhatIfModel::questionChanged, this, &ExploreWindow::takeQuestion);
     connect(&m_model, &WhatIfModel::curvesChanged, this, &ExploreWindow::showState);
     connect(m_controls, &ExploreControls::exampleChosen, this, [this] {
-        emit pageWanted(
-            int(m_model.question().result == WhatIfResult::Memory ? Page::Layouts : Page::Curves));
+        setPage(m_model.question().result == WhatIfResult::Memory ? Page::Layouts : Page::Curves);
     });
+    connect(m_tabs, &QTabBar::currentChanged, this, [this](int index) { setPage(Page(index)); });
     connect(&m_curves->chart(), &WhatIfChart::draggedTo, this,
         [this](double value) { m_controls->slider(m_model.question().axis).moveTo(value); });
     connect(&m_curves->chart(), &WhatIfChart::sliderKeyPressed, this, [this](QKeyEvent* event) {
@@ -93,7 +98,6 @@ void ExploreWindow::connectParts() {
     connect(m_curves, &CurvesPage::compareWanted, this, &ExploreWindow::compare);
     connect(m_curves, &CurvesPage::openWanted, this, &ExploreWindow::openWanted);
 
-    connect(m_footer, &ExploreFooter::adopted, this, &ExploreWindow::adopt);
     connect(m_footer, &ExploreFooter::compareWanted, this, &ExploreWindow::compareShown);
     connect(m_footer, &ExploreFooter::trainingToggled, &m_model, &WhatIfModel::toggleTraining);
     connect(m_footer, &ExploreFooter::validationWanted, this,
@@ -109,60 +113,53 @@ void ExploreWindow::connectParts() {
             m_measurements.add(*row.measurement);
         emit recordKept();
     });
-    connect(m_advice, &AdvicePanel::tryWanted, this, [this](const Scenario& variant) {
-        !supports(variant, Capability::Training) ? animate(variant) : startTrial(m_trials, variant);
-    });
+    connect(m_advice, &AdvicePanel::tryWanted, this, &ExploreWindow::tryChange);
     connect(m_advice, &AdvicePanel::openWanted, this, &ExploreWindow::openWanted);
     connect(m_advice, &AdvicePanel::compareWanted, this, &ExploreWindow::compare);
 }
 
-static bool isOnlySimulated(const Scenario& scenario) {
-    constexpr int maxTrainedWorkers = 32;
-    return !supports(scenario, Capability::Training)
-        || scenario.cluster.workers > maxTrainedWorkers;
+/// What follows from its architecture and workers is left out, so that it can follow the setup.
+Variant ExploreWindow::variantOf(const Scenario& other) const {
+    Scenario placed = scenario();
+    placed.architecture.kind = other.architecture.kind;
+    placed.cluster.workers = other.cluster.workers;
+    Variant variant = Variant().withEdit(scenario(), placed);
+    const WhatIfRequest request = m_model.request();
+    Scenario derived = request.adjusted(variant.appliedTo(request.choices())).setup.scenario;
+    derived.python = other.python;
+    for (const char* path : {"name", "notes", "faults", "changes", "data.samples",
+             "cluster.emulate", "training.epoch_by", "training.steps"})
+        copySetting(path, other, derived);
+    return variant.withEdit(derived, other);
 }
 
-void ExploreWindow::adopt() {
-    const Layout* layout = shows(Page::Layouts) ? layoutsPage().selected() : nullptr;
-    const Scenario selected = layout ? layout->setup.scenario : scenario();
-    if (!isOnlySimulated(selected))
-        return emit adopted(selected);
-    layout ? emit animationWanted(animatedScenario(layout->setup)) : animate(selected);
+void ExploreWindow::tryChange(const Scenario& other) {
+    if (!needsSimulation(other))
+        return startTrial(m_trials, other);
+    emit m_model.chosen(variantOf(other).appliedTo(m_model.setup().request));
+    emit runWanted();
 }
 
-void ExploreWindow::animate(const Scenario& variant) {
-    emit animationWanted(animatedScenario({variant, m_model.own().setup.measuredSeconds}));
+void ExploreWindow::compare(const Scenario& other) {
+    Variant variant = variantOf(other);
+    if (variant == Variant() && !m_advisor.advice().rows.empty())
+        variant = variantOf(m_advisor.advice().rows.front().setup.scenario);
+    emit compareWanted({{}, variant});
 }
 
-void ExploreWindow::compare(const Scenario& variant) {
-    sendToCompare({variant == scenario() ? m_model.start().scenario : scenario(), variant});
-}
-
-/// The selected layout, or else the curves at the cursor.
+/// The best other layout, or else the curves at the cursor. A layout suits only its own cluster
+/// and batch, so it keeps them.
 void ExploreWindow::compareShown() {
     constexpr std::size_t maxCompared = 4;
-    if (const Layout* layout = shows(Page::Layouts) ? layoutsPage().selected() : nullptr) {
-        const Layout* rival = layoutsPage().rival();
-        // The scenario of a transformer may have another global batch than its layouts.
-        return rival && supports(scenario(), Capability::GpuCosts)
-            ? sendToCompare({rival->setup.scenario, layout->setup.scenario})
-            : compare(layout->setup.scenario);
-    }
-    std::vector<Scenario> scenarios;
-    for (const Rival& rival : rivalsOf(m_model.question(), scenario()))
+    if (const Layout* rival = shows(Page::Layouts) ? layoutsPage().rival() : nullptr)
+        return emit compareWanted({{}, {.origin = rival->setup.scenario}});
+    std::vector<Variant> variants{{}};
+    const std::vector<Rival> rivals = rivalsOf(m_model.question(), scenario());
+    for (const Rival& rival : std::span(rivals).subspan(1))
         if (const auto setup = rivalSetup(m_model.question().request, m_model.own().setup, rival);
-            setup && scenarios.size() < maxCompared)
-            scenarios.push_back(setup->scenario);
-    scenarios.size() > 1 ? sendToCompare(scenarios) : compare(scenario());
-}
-
-void ExploreWindow::sendToCompare(std::vector<Scenario> scenarios) {
-    if (scenarios[0] == scenarios[1] && !m_advisor.advice().rows.empty())
-        scenarios[1] = m_advisor.advice().rows.front().setup.scenario;
-    if (std::ranges::any_of(scenarios, isOnlySimulated))
-        for (Scenario& one : scenarios)
-            one = animatedScenario({one, m_model.own().setup.measuredSeconds});
-    emit compareWanted(scenarios);
+            setup && variants.size() < maxCompared)
+            variants.push_back(variantOf(setup->scenario));
+    variants.size() > 1 ? emit compareWanted(variants) : compare(scenario());
 }
 
 bool ExploreWindow::shows(Page page) const {
@@ -177,26 +174,19 @@ void ExploreWindow::setPage(Page page) {
     if (m_pages->currentIndex() == int(page))
         return;
     m_pages->setCurrentIndex(int(page));
+    m_tabs->setCurrentIndex(int(page));
     m_controls->setBesideChart(page == Page::Curves);
     updateActivity();
 }
 
-void ExploreWindow::setRequest(
-    const ScenarioRequest& request, const BaselineChoice& baseline, bool replaces) {
-    const Scenario scenario = request.adapted().scenario;
-    m_hasScenario = true;
-    const Modelled model = modelled(scenario, m_measurements);
-    m_hasMeasuredMachines = model.machines.has_value();
-    m_model.setStart({model.machines ? ScenarioRequest(model.scenario) : request,
-                         model.computeSeconds.value_or(
-                             computeSecondsOf(scenario, m_measurements).value_or(0.02))},
-        model.machines ? BaselineChoice() : baseline, replaces);
-    updateActivity();
+void ExploreWindow::setSetup(const ComparedSetup& setup) {
+    m_model.setSetup(setup);
+    if (!std::exchange(m_hasScenario, true))
+        updateActivity();
 }
 
 void ExploreWindow::setTheme(const Theme& theme) {
     m_theme = theme;
-    m_controls->setTheme(theme);
     m_curves->setTheme(theme);
     if (m_layouts)
         m_layouts->setTheme(theme);
@@ -252,7 +242,7 @@ void ExploreWindow::showState() {
     if (shows(Page::Layouts)) // which replaces a transformer's own layout, the subject of the notes
         return m_footer->setState({.source
             = isTransformer ? tr("estimated") : runKindText(RunKind::Simulated),
-            .result = layoutsPage().selectionText(),
+            .result = layoutsPage().stateText(),
             .note = (layoutsPage().assumptionText() + u' ' + (isTransformer ? QString() : notes))
                         .trimmed()});
     const CurveTraining& training = m_model.training();
@@ -262,7 +252,7 @@ void ExploreWindow::showState() {
             ? (tr("From the calibration of this computer. Choose a network for the other sliders.")
                 + u' ' + notes)
                   .trimmed()
-            : m_hasMeasuredMachines && !own.setup.scenario.cluster.machines.empty()
+            : !m_model.setup().scenario.cluster.emulate && !own.isOneComputer()
             ? (tr("Starts from the links and compute times measured on the machines.") + u' '
                 + notes)
                   .trimmed()

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/scenario/adaptation/variant.h"
 #include "views/advice/advisor.h"
 #include "views/explore/what_if_model.h"
 #include "views/figure/figure.h"
@@ -10,6 +11,7 @@
 #include <QWidget>
 
 class QStackedWidget;
+class QTabBar;
 
 namespace ringside {
 
@@ -18,6 +20,7 @@ class CurvesPage;
 class ExploreControls;
 class ExploreFooter;
 class LayoutsPage;
+class RunResults;
 
 /// The pages of the What if tab, beside the sliders that they share: curves and layouts.
 class ExploreWindow : public QWidget {
@@ -26,13 +29,11 @@ public:
     enum class Page { Curves, Layouts };
 
     /// `coordinator`: the ringside-cli program; `runs`: the folder in which tried set-ups are kept.
-    ExploreWindow(Measurements& measurements, const QString& coordinator, const QString& runs,
-        QWidget* parent = nullptr);
+    ExploreWindow(RunResults& results, Measurements& measurements, const QString& coordinator,
+        const QString& runs, QWidget* parent = nullptr);
     ~ExploreWindow() override;
 
-    /// See WhatIfModel::setStart().
-    void setRequest(const ScenarioRequest&, const BaselineChoice& = {}, bool replaces = true);
-    void setScenario(const Scenario& scenario) { setRequest(ScenarioRequest(scenario)); }
+    void setSetup(const ComparedSetup&);
     const Scenario& scenario() const { return m_model.own().setup.scenario; }
     void setPage(Page page);
     void setTheme(const Theme& theme);
@@ -42,13 +43,9 @@ public:
     const Advisor& advisor() const { return m_advisor; }
 
 signals:
-    /// The user wants the main window to have this set-up, and to run it at once or not.
-    void adopted(const ringside::Scenario& scenario);
-    /// The user wants this timing study simulated and shown in the Run tab.
-    void animationWanted(const ringside::Scenario& scenario);
-    /// The first scenario is the baseline.
-    void compareWanted(const std::vector<ringside::Scenario>& scenarios);
-    void pageWanted(int page);
+    void runWanted();
+    /// The first variant is the setup itself.
+    void compareWanted(const std::vector<ringside::Variant>& variants);
     /// `page` is relative to resources/docs.
     void manualWanted(const QString& page);
     void openWanted(const QString& record);
@@ -72,13 +69,14 @@ private:
     /// The scenario of the sliders as the simulator is to see it.
     Setup asked() const;
 
-    void adopt();
-    void animate(const Scenario& variant);
-    /// Beside the scenario of the sliders; if that is the variant, beside what it was changed from.
-    void compare(const Scenario& variant);
+    /// A rival, a point or a suggestion as changes of the setup.
+    Variant variantOf(const Scenario& other) const;
+    void tryChange(const Scenario& other);
+    /// The setup itself is compared with the best suggestion.
+    void compare(const Scenario& other);
     void compareShown();
-    void sendToCompare(std::vector<Scenario> scenarios);
 
+    const RunResults& m_results;
     Measurements& m_measurements;
     Theme m_theme = Theme::light();
     WhatIfModel m_model;
@@ -86,10 +84,10 @@ private:
     std::optional<Setup> m_advised; ///< what the advisor was last asked, or is about to be
     QTimer m_adviceDelay;
     RunQueue m_trials;
-    bool m_hasMeasuredMachines = false;
     bool m_hasScenario = false, m_isActive = false;
 
     ExploreControls* m_controls;
+    QTabBar* m_tabs;
     QStackedWidget* m_pages;
     AdvicePanel* m_advice;
     CurvesPage* m_curves;

@@ -4,7 +4,6 @@
 #include "engine/scenario/transformer/transformer.h"
 #include "engine/scenario/workload.h"
 #include "views/explore/quantity_slider.h"
-#include "views/portable/words/number_text.h"
 #include "views/widgets/plain_label.h"
 
 #include <QBoxLayout>
@@ -36,7 +35,7 @@ LayoutsControls::LayoutsControls(QWidget* parent)
     m_batch->setToolTip(tr("Sequences per step, on all replicas together"));
     m_measured->setAccessibleName(m_measuredName->text());
     m_measured->setToolTip(
-        tr("The step time that you measured for the selected layout. It scales all times."));
+        tr("The step time that you measured for the current layout. It scales all times."));
     m_measured->setPlaceholderText(tr("none"));
     m_measured->setMaximumWidth(4 * fontMetrics().height());
 
@@ -56,33 +55,24 @@ LayoutsControls::LayoutsControls(QWidget* parent)
         m_limited->setChecked(true);
         emit changed();
     });
-    connect(m_batch, &QSpinBox::valueChanged, this, [this](int samples) {
-        m_ownBatch = samples;
-        emit changed();
-    });
+    connect(m_batch, &QSpinBox::valueChanged, this, &LayoutsControls::globalBatchEntered);
     connect(m_measured, &QLineEdit::editingFinished, this, [this] {
-        if (m_measured->isModified())
-            emit measuredStepEntered();
+        if (!m_measured->isModified())
+            return;
+        m_measured->setModified(false);
+        emit measuredStepEntered(m_measured->text().trimmed());
     });
-    follow(m_scenario);
+    follow({});
 }
 
 void LayoutsControls::follow(const Scenario& scenario) {
-    const bool isTransformer = supports(scenario, Capability::GpuCosts);
-    const bool sameModel = modelParameters(scenario) == modelParameters(m_scenario);
-    if (!sameModel)
-        m_ownBatch.reset();
-    if (!sameModel || scenario.cluster.gpu != m_scenario.cluster.gpu)
-        m_slowdown.reset();
-    if (scenario != m_scenario) // the time belonged to a row that is gone
-        m_measured->clear();
-    m_scenario = scenario;
-    m_measured->setPlaceholderText(m_slowdown
-            ? QStringLiteral("× %1").arg(QLocale().toString(*m_slowdown, 'f', 2))
-            : tr("none"));
+    const bool isTransformer = m_isTransformer = supports(scenario, Capability::GpuCosts);
+    const double slowdown = scenario.cluster.gpu.value_or(GpuSettings()).slowdown;
+    m_measured->setText(slowdown != 1
+            ? QStringLiteral("× %1").arg(QLocale().toString(slowdown, 'f', 2))
+            : QString());
     const QSignalBlocker blocker(m_batch);
-    m_batch->setValue(int(
-        std::min<std::int64_t>(m_ownBatch.value_or(globalBatch(scenario)), m_batch->maximum())));
+    m_batch->setValue(int(std::min<std::int64_t>(globalBatch(scenario), m_batch->maximum())));
     const QWidgetList ofMlp{m_limited, m_limit},
         ofTransformer{m_batchName, m_batch, m_recompute, m_measuredName, m_measured};
     // Hiding comes first: both sets together would widen the window.
@@ -93,37 +83,9 @@ void LayoutsControls::follow(const Scenario& scenario) {
 }
 
 LayoutQuery LayoutsControls::query() const {
-    if (!supports(m_scenario, Capability::GpuCosts))
+    if (!m_isTransformer)
         return {m_limited->isChecked() ? std::optional(m_limit->value()) : std::nullopt, {}, {}};
-    return {
-        {}, m_ownBatch, m_recompute->isChecked() ? std::nullopt : std::optional(Recompute::None)};
-}
-
-Scenario LayoutsControls::calibrated(Scenario scenario) const {
-    if (std::optional<GpuSettings>& gpu = scenario.cluster.gpu; gpu && m_slowdown)
-        gpu->slowdown = *m_slowdown;
-    return scenario;
-}
-
-QString LayoutsControls::calibrate(const Layout* layout) {
-    m_measured->setModified(false);
-    m_measured->setPlaceholderText(tr("none"));
-    m_slowdown.reset();
-    if (m_measured->text().trimmed().isEmpty())
-        return {};
-    const std::optional<double> seconds = valueOf(m_measured->text(), Unit::Seconds);
-    if (!seconds || *seconds <= 0 || !layout)
-        return tr("Select a layout, and enter its step time, such as 4.9 s or 800 ms.");
-    try {
-        m_slowdown = theory::withMeasuredStep(layout->setup.scenario, *seconds, layout->stepSeconds)
-                         .cluster.gpu.value_or(GpuSettings())
-                         .slowdown;
-    } catch (const ScenarioError&) {
-        return tr(
-            "A step of %1 is not plausible for this layout. Check the unit and the global batch.")
-            .arg(durationText(*seconds));
-    }
-    return {};
+    return {{}, {}, m_recompute->isChecked() ? std::nullopt : std::optional(Recompute::None)};
 }
 
 } // namespace ringside

@@ -14,29 +14,22 @@ namespace ringside {
 
 class QuantitySlider;
 
-/// What Layouts asks beyond the scenario: an MLP's memory limit, or a transformer's global batch,
-/// recomputation and one measured step time.
+/// The limits of the search, and a transformer's global batch and measured step time.
 class LayoutsControls : public QWidget {
     Q_OBJECT
 public:
     explicit LayoutsControls(QWidget* parent = nullptr);
 
-    /// Another model or GPU ends the calibration, and another model the user's global batch.
     void follow(const Scenario&);
     LayoutQuery query() const;
-    /// The scenario with the slowdown that the measured step implies.
-    Scenario calibrated(Scenario) const;
-    /// Takes the typed time as that of `layout`. Returns why it cannot be, or an empty text.
-    QString calibrate(const Layout* layout);
 
 signals:
     void changed();
-    void measuredStepEntered();
+    void globalBatchEntered(int samples);
+    void measuredStepEntered(const QString& text);
 
 private:
-    Scenario m_scenario;
-    std::optional<std::int64_t> m_ownBatch;
-    std::optional<double> m_slowdown;
+    bool m_isTransformer = false;
     QCheckBox *m_limited, *m_recompute;
     QuantitySlider* m_limit;
     QLabel *m_batchName, *m_measuredName;

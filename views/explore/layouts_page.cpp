@@ -5,12 +5,19 @@
 #include "engine/scenario/presets/transformer_presets.h"
 #include "engine/scenario/presets/workload_presets.h"
 #include "engine/scenario/quantity_text.h"
+#include "engine/scenario/sample_count.h"
 #include "engine/scenario/workload.h"
+#include "views/charts/chart_catalog.h"
+#include "views/charts/run_results.h"
 #include "views/explore/layout_figures.h"
 #include "views/explore/layouts_controls.h"
 #include "views/explore/layouts_table.h"
+#include "views/explore/what_if_model.h"
 #include "views/explore/worksheet_view.h"
+#include "views/portable/charts/simulated_result.h"
 #include "views/portable/words/fault_text.h"
+#include "views/portable/words/number_text.h"
+#include "views/widgets/headline.h"
 #include "views/widgets/plain_label.h"
 
 #include <QBoxLayout>
@@ -25,6 +32,24 @@ const TransformerPreset* matchingTransformer(const Scenario& scenario) {
     const WorkloadPreset* workload = workloadPresetOf(scenario);
     return workload && !workload->transformer.empty() ? &transformerNamed(workload->transformer)
                                                       : nullptr;
+}
+
+/// Most rows come from a formula or a few steps, and the headline's `value` from a simulation.
+void takeResult(Layout& layout, double value) {
+    const Scenario& scenario = layout.setup.scenario;
+    layout.stepSeconds = layout.mfu ? comparedValue(scenario, 1) / value
+                                    : value * static_cast<double>(globalBatch(scenario))
+            / static_cast<double>(assumedSampleCount(scenario));
+}
+
+QString bestLayoutText(const LayoutReport& report, const LayoutTable& table) {
+    const Layout& best = report.rows.front();
+    if (best.status != LayoutStatus::Fits || best.verdict != MemoryVerdict::Fits)
+        return table.answer;
+    const auto [name, memory, speed] = layoutSummary(best);
+    return (report.memoryLimit ? LayoutsPage::tr("Fastest with a safe fit: %1 (%2, %3).")
+                               : LayoutsPage::tr("Fastest: %1 (%2, %3)."))
+        .arg(name, memory, speed);
 }
 
 QString whyNoLayouts(const LayoutRanking& result) {
@@ -45,18 +70,19 @@ QString whyNoLayouts(const LayoutRanking& result) {
 
 } // namespace
 
-LayoutsPage::LayoutsPage(QWidget* parent)
-    : QWidget(parent)
-    , m_answer(wrappedLabel({}, "lessonValue", this))
-    , m_remark(wrappedLabel({}, "secondary", this))
+LayoutsPage::LayoutsPage(WhatIfModel& model, const RunResults& results)
+    : m_model(model)
+    , m_results(results)
+    , m_headline(new Headline)
+    , m_answer(wrappedLabel({}, "plain", this))
+    , m_error(wrappedLabel({}, "fault", this))
     , m_controls(new LayoutsControls)
     , m_table(new LayoutsTable)
     , m_worksheet(new WorksheetView)
     , m_offer(new QPushButton)
     , m_why(new QPushButton(tr("Why?"))) {
-    m_offer->setProperty("primary", true);
     m_why->setCheckable(true);
-    m_why->setToolTip(tr("Shows the textbook values of the selected layout beside Ringside's"));
+    m_why->setToolTip(tr("Shows the textbook values of the current layout beside Ringside's"));
     m_worksheet->hide();
 
     auto* controls = new QHBoxLayout;
@@ -68,73 +94,137 @@ LayoutsPage::LayoutsPage(QWidget* parent)
     inside->setContentsMargins(14, 10, 14, 10);
     m_answer->setFocusPolicy(Qt::TabFocus); // for screen readers
     inside->addWidget(m_answer);
-    inside->addWidget(m_remark);
     inside->addWidget(m_offer, 0, Qt::AlignLeft);
     inside->addLayout(controls);
+    inside->addWidget(m_error);
     inside->addWidget(m_table, 1);
     inside->addWidget(m_worksheet, 2);
     inside->addStretch();
-    m_remark->hide();
+    m_error->hide();
     m_offer->hide();
     auto* column = new QVBoxLayout(this);
     column->setContentsMargins({});
+    column->addWidget(m_headline);
     column->addWidget(panel, 1);
     connectParts();
 }
 
 void LayoutsPage::connectParts() {
     connect(m_controls, &LayoutsControls::changed, this, &LayoutsPage::search);
-    connect(m_controls, &LayoutsControls::measuredStepEntered, this, [this] {
-        m_calibrationError = m_controls->calibrate(selected());
-        m_keepsSelection = true;
-        search();
-        if (!pending())
-            showResult();
-    });
+    const auto showRefusal = [this](const QString& reason) {
+        m_controls->follow(m_model.setup().scenario);
+        m_error->setText(tr("Not changed. %1").arg(reason));
+        m_error->setHidden(reason.isEmpty());
+    };
+    connect(m_controls, &LayoutsControls::globalBatchEntered, this,
+        [this, showRefusal](int samples) { showRefusal(setGlobalBatch(samples)); });
+    connect(m_controls, &LayoutsControls::measuredStepEntered, this,
+        [this, showRefusal](const QString& text) { showRefusal(setMeasuredStep(text)); });
     connect(&m_search, &LatestJob::changed, this, &LayoutsPage::showResult);
-    connect(m_table, &LayoutsTable::selectionChanged, this, &LayoutsPage::showSelection);
-    connect(m_why, &QPushButton::toggled, this, &LayoutsPage::showSelection);
-    connect(m_table, &LayoutsTable::activated, this, &LayoutsPage::runWanted);
-    connect(m_offer, &QPushButton::clicked, this, [this] {
-        if (const TransformerPreset* preset = matchingTransformer(m_ranking.setup.scenario))
-            emit transformerWanted(*preset);
+    connect(&m_results, &RunResults::outdated, this, [this](int triggers) {
+        if (isVisible() && (triggers & OnAnswer) != 0)
+            showCurrent();
     });
+    connect(m_why, &QPushButton::toggled, this, &LayoutsPage::showCurrent);
+    connect(m_table, &LayoutsTable::chosen, this, &LayoutsPage::choose);
+    m_headline->baselines()->setEntries([this] { return baselineEntries(m_model.setup()); });
+    connect(
+        m_headline->baselines(), &BaselineButton::chosen, &m_model, &WhatIfModel::baselineChosen);
+    connect(m_offer, &QPushButton::clicked, this, [this] {
+        const ComparedSetup& setup = m_model.setup();
+        if (const TransformerPreset* preset = matchingTransformer(setup.scenario))
+            emit m_model.chosen(setup.request.followedBy(
+                ScenarioRequest(withTransformer(setup.scenario, *preset))));
+    });
+}
+
+/// The layout before becomes the baseline.
+void LayoutsPage::choose(int row) {
+    const Layout& layout
+        = m_ranking.report.rows[m_rows.rows.at(static_cast<std::size_t>(row)).index];
+    if (pending() || !layout.isPossible() || &layout == current())
+        return;
+    const ComparedSetup& before = m_model.setup();
+    Scenario scenario = layout.setup.scenario;
+    scenario.data = before.scenario.data; // the ranking may assume more samples
+    emit m_model.adopted(ComparedSetup(before.request.withLayout(scenario),
+                             {before.request, before.request, false, before.choice.heldRival}),
+        tr("Layout: %1").arg(layoutSummary(layout).name));
+}
+
+QString LayoutsPage::setGlobalBatch(int samples) {
+    const ScenarioRequest& request = m_model.setup().request;
+    const Scenario scenario = request.adapted().scenario;
+    const ScenarioRequest next = request.withLayout(scenario).withGlobalBatch(samples);
+    const Adaptation result = next.adapted();
+    if (!result.errors.empty())
+        return faultText(result.errors.front());
+    if (globalBatch(result.scenario) != samples)
+        return tr("The global batch must be a multiple of this layout's %1 replicas.")
+            .arg(replicaCount(scenario));
+    emit m_model.chosen(next);
+    return {};
+}
+
+/// An empty text ends the calibration.
+QString LayoutsPage::setMeasuredStep(const QString& text) {
+    const Layout* layout = current();
+    const double seconds = valueOf(text, Unit::Seconds).value_or(0);
+    if (!layout || (!text.isEmpty() && seconds <= 0))
+        return tr("Enter the step time of the current layout, such as 4.9 s or 800 ms.");
+    Scenario scenario = layout->setup.scenario;
+    try {
+        if (!text.isEmpty())
+            scenario = theory::withMeasuredStep(scenario, seconds, layout->stepSeconds);
+        else if (scenario.cluster.gpu)
+            scenario.cluster.gpu->slowdown = 1;
+    } catch (const ScenarioError&) {
+        return tr(
+            "A step of %1 is not plausible for this layout. Check the unit and the global batch.")
+            .arg(durationText(seconds));
+    }
+    emit m_model.chosen(m_model.setup().request.withEdit(layout->setup.scenario, scenario));
+    return {};
 }
 
 void LayoutsPage::showSetup(const Setup& setup) {
     m_setup = setup;
+    m_error->hide();
     m_controls->follow(setup.scenario);
     search();
 }
 
 void LayoutsPage::setTheme(const Theme& theme) {
     m_theme = theme;
-    m_table->setLayouts(m_ranking.report, m_rows, theme);
+    showCurrent();
 }
 
-const Layout* LayoutsPage::selected() const {
-    const auto row = static_cast<std::size_t>(m_table->currentRow());
-    if (pending() || row >= m_rows.rows.size())
-        return nullptr;
-    const Layout& layout = m_ranking.report.rows[m_rows.rows[row].index];
-    return layout.isPossible() ? &layout : nullptr;
+const Layout* LayoutsPage::current() const {
+    const std::vector<Layout>& rows = m_ranking.report.rows;
+    return !pending() && m_current < rows.size() ? &rows[m_current] : nullptr;
+}
+
+void LayoutsPage::findCurrent() {
+    const std::vector<Layout>& rows = m_ranking.report.rows;
+    const auto isOwn = [this](const Layout& row) {
+        return m_setup && !row.needless && row.isLayoutOf(m_setup->scenario);
+    };
+    m_current = static_cast<std::size_t>(std::ranges::find_if(rows, isOwn) - rows.begin());
 }
 
 const Layout* LayoutsPage::rival() const {
-    for (const LayoutTableRow& row : std::span(m_rows.rows).subspan(m_rows.bestRow))
-        if (const Layout& layout = m_ranking.report.rows[row.index];
-            layout.isPossible() && &layout != selected())
+    for (const Layout& layout : m_ranking.report.rows)
+        if (!pending() && layout.isPossible() && &layout != current())
             return &layout;
     return nullptr;
 }
 
-QString LayoutsPage::selectionText() const {
+QString LayoutsPage::stateText() const {
     if (pending())
         return tr("Ranking the layouts …");
-    if (!selected())
-        return tr("No layout is selected, so the buttons on the right use the sliders' scenario.");
-    const LayoutTableRow& row = m_rows.rows[static_cast<std::size_t>(m_table->currentRow())];
-    return tr("Selected: %1 (%2).").arg(row.name, row.microbatches);
+    return current() || m_rows.rows.empty()
+        ? QString()
+        : tr("The setup has none of these layouts. Click a row to choose it.");
 }
 
 QString LayoutsPage::assumptionText() const {
@@ -148,12 +238,12 @@ QString LayoutsPage::assumptionText() const {
              "proportional to the number of samples.");
 }
 
+/// Another row of the same ranking needs no search, so the rows stay where they are.
 void LayoutsPage::search() {
     if (!m_setup)
         return;
-    const LayoutRanking wanted{
-        {m_controls->calibrated(m_setup->scenario), m_setup->measuredSeconds}, m_controls->query(),
-        {}, {}};
+    LayoutRanking wanted{*m_setup, m_controls->query()};
+    wanted.query.listsOwn = m_model.own().isValid;
     const auto rank = [this, wanted](const LatestJob::Control& job) {
         LayoutRanking ranking = wanted;
         try {
@@ -169,39 +259,48 @@ void LayoutsPage::search() {
         });
     };
     constexpr int pauseMs = 120;
-    if (m_ranking.setup.scenario == wanted.setup.scenario
-        && m_ranking.setup.measuredSeconds == wanted.setup.measuredSeconds
-        && m_ranking.query == wanted.query)
+    findCurrent();
+    const bool isRanked = m_current < m_ranking.report.rows.size()
+        || (m_ranking.setup.scenario == wanted.setup.scenario
+            && m_ranking.setup.measuredSeconds == wanted.setup.measuredSeconds);
+    if (isRanked && m_ranking.query == wanted.query)
         m_search.cancel();
     else
         m_search.start(rank, supports(wanted.setup.scenario, Capability::GpuCosts) ? 0 : pauseMs);
-    showSelection();
+    showCurrent();
 }
 
 void LayoutsPage::showResult() {
     const Scenario& scenario = m_ranking.setup.scenario;
     const bool hasRows = !m_rows.rows.empty();
-    m_answer->setText(hasRows ? m_rows.answer : whyNoLayouts(m_ranking));
-    m_remark->setText(m_calibrationError.isEmpty() ? m_rows.remark : m_calibrationError);
-    m_remark->setHidden(m_remark->text().isEmpty());
     const TransformerPreset* preset = matchingTransformer(scenario);
     m_offer->setText(
         preset ? tr("Use the transformer %1").arg(QString::fromUtf8(preset->name)) : QString());
     m_offer->setVisible(preset != nullptr);
     m_controls->setHidden(scenario.cluster.gradientBytes.has_value());
     m_table->setVisible(hasRows);
-    m_table->setLayouts(m_ranking.report, m_rows, m_theme);
-    if (!m_keepsSelection)
-        m_table->startAt(int(m_rows.bestRow));
-    if (!pending()) {
-        m_keepsSelection = false;
-        m_calibrationError.clear();
-    }
-    showSelection();
+    findCurrent();
+    std::ranges::stable_partition(
+        m_rows.rows, [this](const LayoutTableRow& row) { return row.index == m_current; });
+    showCurrent();
 }
 
-void LayoutsPage::showSelection() {
-    const Layout* layout = selected();
+void LayoutsPage::showCurrent() {
+    const Layout* layout = current();
+    const SetupAnswer* shared = m_results.answerFor(m_model.setup());
+    SetupAnswer answer = shared ? *shared : SetupAnswer();
+    answer.price = {}; // the table has the memory
+    if (!shared && simulationInput(m_model.setup().scenario))
+        answer.lead = tr("Simulating …");
+    m_headline->setAnswer(answer, true);
+    m_headline->setHidden(answer.lead.isEmpty());
+    if (layout && answer.own.value && layout->droppedSettings.empty()
+        && simulationInput(answer.own.scenario))
+        takeResult(m_ranking.report.rows[m_current], *answer.own.value);
+    m_answer->setText(m_rows.rows.empty()
+            ? whyNoLayouts(m_ranking)
+            : bestLayoutText(m_ranking.report, m_rows) + u' ' + m_rows.remark);
+    m_table->setLayouts(m_ranking.report, m_rows, layout, m_theme);
     const bool isTransformer = supports(m_ranking.setup.scenario, Capability::GpuCosts);
     m_why->setVisible(isTransformer);
     m_worksheet->setVisible(isTransformer && m_why->isChecked());

@@ -12,11 +12,13 @@ class QPushButton;
 
 namespace ringside {
 
+class Headline;
 class LayoutsControls;
 class LayoutsTable;
+class RunResults;
+class WhatIfModel;
 class WorksheetView;
 struct Figure;
-struct TransformerPreset;
 
 struct LayoutRanking {
     Setup setup;
@@ -26,33 +28,29 @@ struct LayoutRanking {
 };
 
 /// Which data x pipeline x tensor layouts of the workers fit into memory, and where their time
-/// goes.
+/// goes. Choosing a row gives the setup that layout.
 class LayoutsPage : public QWidget {
     Q_OBJECT
 public:
-    explicit LayoutsPage(QWidget* parent = nullptr);
+    LayoutsPage(WhatIfModel& model, const RunResults& results);
 
     void showSetup(const Setup& setup);
     void setTheme(const Theme& theme);
 
     bool pending() const { return m_search.busy(); }
-    /// Null while the search runs, or if no possible layout is selected.
-    const Layout* selected() const;
-    /// The best possible layout other than the selected one, or null.
+    /// The row of the setup. Null while the search runs, or if it has none.
+    const Layout* current() const;
+    /// The best possible layout other than that, or null.
     const Layout* rival() const;
-    /// What the buttons that adopt a scenario apply to.
-    QString selectionText() const;
+    QString stateText() const;
     /// What the times rest on.
     QString assumptionText() const;
     /// Of the memory and the step times; none without layouts.
     std::vector<Figure> figures() const;
 
 signals:
-    /// The selection or pending() has changed.
+    /// current() or pending() has changed.
     void changed();
-    /// The selected row was activated.
-    void runWanted();
-    void transformerWanted(const ringside::TransformerPreset& preset);
 
 protected:
     void showEvent(QShowEvent*) override { search(); }
@@ -60,19 +58,25 @@ protected:
 
 private:
     void connectParts();
+    void findCurrent();
     void search();
     void showResult();
-    void showSelection();
+    void showCurrent();
+    void choose(int row);
+    /// Both return why the value is refused; empty if it is not.
+    QString setGlobalBatch(int samples);
+    QString setMeasuredStep(const QString& text);
 
+    WhatIfModel& m_model;
+    const RunResults& m_results;
     std::optional<Setup> m_setup;
     LayoutRanking m_ranking;
     LayoutTable m_rows;
-    QString m_calibrationError;
-    bool m_keepsSelection = false; ///< the next result only rescales the times
+    std::size_t m_current = 0; ///< in the report's rows, or their number
     Theme m_theme = Theme::light();
     LatestJob m_search;
-    QLabel* m_answer;
-    QLabel* m_remark;
+    Headline* m_headline;
+    QLabel *m_answer, *m_error;
     LayoutsControls* m_controls;
     LayoutsTable* m_table;
     WorksheetView* m_worksheet;

@@ -11,22 +11,24 @@ namespace ringside {
 class ResultTableView;
 class StackedBarKey;
 
+/// A possible layout as a headline words it.
+struct LayoutSummary {
+    QString name, memory, speed;
+};
+LayoutSummary layoutSummary(const Layout&);
+
 /// The rows of a ranking, each with a memory bar and a time bar, and the keys of the bars.
 class LayoutsTable : public QWidget {
     Q_OBJECT
 public:
     explicit LayoutsTable(QWidget* parent = nullptr);
 
-    /// Keeps the number of the selected row.
-    void setLayouts(const LayoutReport&, const LayoutTable&, const Theme&);
-    /// -1 if there is none.
-    int currentRow() const;
-    /// Selects the row and scrolls to the top.
-    void startAt(int row);
+    /// Marks and selects the row of `current`, which may be null.
+    void setLayouts(const LayoutReport&, const LayoutTable&, const Layout* current, const Theme&);
 
 signals:
-    void selectionChanged();
-    void activated();
+    /// By a click or with Enter.
+    void chosen(int row);
 
 private:
     ResultTableView* m_view;

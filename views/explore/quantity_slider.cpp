@@ -115,27 +115,33 @@ void QuantitySlider::takeText() {
         && number.match(entered).captured() == entered) // it keeps the unit shown
         entered += text().remove(number);
     const auto typed = valueOf(entered, m_unit);
-    const double before = m_value;
-    if (typed && *typed >= m_minTyped && *typed <= m_maxTyped) {
-        setValue(m_whole ? std::round(*typed) : *typed);
-    } else {
+    if (!typed || !(*typed >= m_minTyped && *typed <= m_maxTyped)) {
         showValue();
-        m_error->setText(tr("Not changed. Enter a value from %1 to %2.")
+        return showError(tr("Not changed. Enter a value from %1 to %2.")
                              .arg(unitText(m_minTyped, m_unit), unitText(m_maxTyped, m_unit)));
-        m_error->show();
-        return;
     }
+    emit touched();
+    const double before = m_value;
+    setValue(m_whole ? std::round(*typed) : *typed);
     if (m_value != before)
         emit moved();
     emit touched();
+}
+
+void QuantitySlider::showError(const QString& text) {
+    m_error->setText(text);
+    m_error->show();
+    speak(m_slider, text);
 }
 
 void QuantitySlider::hold(bool on) {
     m_before = on ? std::optional(m_slider->value()) : std::nullopt;
     m_knobBefore->setVisible(on);
     placeBefore();
-    if (on)
-        emit touched();
+    const QSignalBlocker blocker(m_slider);
+    if (!on) // its last position may have been refused
+        m_slider->setValue(positionOf(m_value));
+    emit touched();
 }
 
 void QuantitySlider::placeBefore() {

@@ -30,6 +30,8 @@ public:
     QString text() const;
     /// Moves the handle without telling.
     void setValue(double value);
+    /// Says below the slider why it keeps its value, until that changes.
+    void showError(const QString& text);
     /// Does what dragging the handle to the value does.
     void moveTo(double value);
     /// Does what the key does on the handle.
@@ -49,7 +51,7 @@ public:
 signals:
     /// The user has moved the handle, or typed a value.
     void moved();
-    /// The user has pressed the handle, its name or its value.
+    /// The user has pressed or released the handle, or clicked the name. Also around a typed value.
     void touched();
 
 protected:

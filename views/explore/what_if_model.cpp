@@ -5,35 +5,16 @@
 #include "views/charts/curves_job.h"
 #include "views/portable/charts/simulated_result.h"
 #include "views/portable/scenario/choices.h"
+#include "views/portable/words/fault_text.h"
 #include "views/scenario/background_estimates.h"
+#include "views/scenario/forecast.h"
 #include "views/session/measurements.h"
+#include "views/session/short_simulation.h"
 
 #include <algorithm>
 #include <utility>
 
 namespace ringside {
-
-/// Exchanges the model's question with the one that it holds.
-class WhatIfModel::Edit : public QUndoCommand {
-public:
-    Edit(WhatIfModel& model, WhatIfQuestion question, bool keepsRival)
-        : QUndoCommand(WhatIfModel::tr("Change in What if"))
-        , m_model(model)
-        , m_other(std::move(question))
-        , m_keepsRival(keepsRival) { }
-    void undo() override { redo(); }
-    void redo() override {
-        m_model.m_moving.reset();
-        if (m_keepsRival)
-            m_other.baseline.heldRival = m_model.m_question.baseline.heldRival;
-        m_model.change(std::exchange(m_other, m_model.m_question));
-    }
-
-private:
-    WhatIfModel& m_model;
-    WhatIfQuestion m_other;
-    bool m_keepsRival;
-};
 
 WhatIfModel::WhatIfModel(const Measurements& measurements)
     : m_measurements(measurements)
@@ -43,35 +24,59 @@ WhatIfModel::WhatIfModel(const Measurements& measurements)
     connect(&m_training, &CurveTraining::changed, this, &WhatIfModel::takeTrainedCurves);
 }
 
-void WhatIfModel::setStart(
-    const WhatIfRequest& start, const BaselineChoice& baseline, bool replaces) {
-    m_startBaseline = baseline;
-    const auto isShown = [this](const WhatIfRequest& request) {
-        return haveSameSettings(request.adjusted().setup.scenario, m_own.setup.scenario);
-    };
-    const bool isFirst = m_sliders.empty(), follows = isShown(std::exchange(m_start, start));
-    const bool isTrained
-        = m_training.running() || (m_question.result == WhatIfResult::TimeToTarget && m_curves);
-    if (replaces || isFirst)
-        ask(withStartBaseline({.request = start, .result = resultsOf(start.adjusted()).front()}));
-    else if (follows && !isTrained && (!isShown(start) || !start.start().scenario.cluster.emulate))
-        change(withStartBaseline(withRequest(start)));
-    if (isFirst)
-        m_undo.clear();
+/// A batch size without a calibration keeps the time per sample of the one before.
+WhatIfRequest WhatIfModel::request() const {
+    constexpr double assumedSeconds = 0.02;
+    const Scenario &scenario = m_setup.scenario, &before = m_own.setup.scenario;
+    const Modelled model = modelled(scenario, m_measurements);
+    const double guess = scenario.model == before.model && m_own.setup.measuredSeconds > 0
+        ? m_own.setup.measuredSeconds * scenario.training.batch / before.training.batch
+        : assumedSeconds;
+    return {model.machines ? ScenarioRequest(model.scenario) : m_setup.request,
+        model.computeSeconds ? *model.computeSeconds
+                             : computeSecondsOf(scenario, m_measurements).value_or(guess)};
 }
 
-WhatIfQuestion WhatIfModel::withStartBaseline(WhatIfQuestion question) const {
-    question.baseline = m_startBaseline;
-    return question.compared().baseline ? question : question.againstFewestWorkers();
+WhatIfRequest WhatIfModel::plottedRequest() const {
+    const WhatIfRequest whole = request();
+    const WhatIfRequest plotted = whole.withChoices(setupOfCurves(whole.choices()));
+    return m_keepsServers
+        ? plotted.with(Slider::Servers, whole.choices().scenario().architecture.servers)
+        : plotted;
 }
 
-void WhatIfModel::edit(WhatIfQuestion next, bool continues, bool keepsRival) {
-    keepsRival
-        = keepsRival && !changesWorkload(m_question.request.choices(), next.request.choices());
-    if (continues || next == m_question)
-        change(std::move(next), continues);
-    else
-        m_undo.push(new Edit(*this, std::move(next), keepsRival));
+void WhatIfModel::setSetup(const ComparedSetup& setup) {
+    const bool isOtherWorkload
+        = m_sliders.empty() || changesWorkload(m_setup.request, setup.request);
+    const bool isOtherKind = setup.request.architecture() != m_setup.request.architecture();
+    const bool isOtherModel = modelParameters(setup.scenario) != modelParameters(m_setup.scenario);
+    m_setup = setup;
+    if (m_move && m_move->latest != setup.request)
+        m_move.reset();
+    if (isOtherWorkload && !m_move)
+        return resetChart();
+    m_keepsServers = m_keepsServers && !isOtherKind;
+    WhatIfQuestion next = m_question;
+    next.request = plottedRequest();
+    next.baseline = setup.choice;
+    if (m_move && !isPinned())
+        next.axis = m_move->slider;
+    if (isOtherKind || (isOtherModel && !m_move))
+        next.architectures.reset();
+    if (isOtherKind)
+        restart(next);
+    else if (next != m_question || hostFor(next) != next.host)
+        change(std::move(next), m_move && m_move->continues);
+}
+
+void WhatIfModel::restart(WhatIfQuestion question) {
+    m_move.reset();
+    m_curvesJob.cancel();
+    m_curves.reset();
+    m_previous.reset();
+    question.request = plottedRequest();
+    question.baseline = m_setup.choice;
+    change(std::move(question));
 }
 
 void WhatIfModel::estimateTraining() {
@@ -83,63 +88,39 @@ void WhatIfModel::estimateTraining() {
         m_isActive && canTrain && !m_training.running() ? &trained : nullptr, m_target);
 }
 
-void WhatIfModel::reset() {
-    m_startBaseline.heldRival.reset();
-    ask(withStartBaseline({.request = m_start, .result = resultsOf(m_start.adjusted()).front()}));
+void WhatIfModel::resetChart() {
+    m_keepsServers = false;
+    const WhatIfRequest plotted = plottedRequest();
+    restart({.request = plotted, .result = resultsOf(plotted.adjusted()).front()});
 }
 
-void WhatIfModel::ask(const WhatIfQuestion& question) {
-    m_moving.reset();
-    m_curves.reset();
-    m_previous.reset();
-    edit(question, false, false);
+void WhatIfModel::ask(const ExampleQuestion& example) {
+    const WhatIfQuestion& question = example.question;
+    const bool wasActive = std::exchange(m_isActive, false); // one chart is computed, not two
+    emit adopted(
+        ComparedSetup(m_setup.request.followedBy(question.request.choices()), question.baseline),
+        example.text);
+    m_isActive = wasActive;
+    restart(question);
 }
 
 void WhatIfModel::touch(Slider slider) {
-    m_moving.reset();
+    m_move.reset();
     if (!isPinned() && slider != m_question.axis)
         setAxis(slider);
 }
 
-void WhatIfModel::move(Slider slider, double value) {
-    if (m_moving != slider)
-        m_beforeMove = m_question;
-    WhatIfQuestion next = m_question;
-    next.request = next.request.with(slider, value);
-    next.baseline = m_beforeMove.after(next.request).baseline;
-    if (!isPinned())
-        next.axis = slider;
-    edit(next, m_moving == slider);
-    m_moving = slider;
-}
-
-void WhatIfModel::setRequest(const WhatIfRequest& request) {
-    edit(withRequest(request));
-}
-
-WhatIfQuestion WhatIfModel::withRequest(const WhatIfRequest& request) {
-    WhatIfQuestion next = m_question.after(request);
-    const AdjustedSetup own = request.adjusted();
-    const Scenario &scenario = own.setup.scenario, &before = m_own.setup.scenario;
-    if (scenario.architecture.kind != before.architecture.kind || scenario.model != before.model)
-        next.architectures.reset();
-    // These curves do not become the new ones.
-    if (request.choices().origin() != m_question.request.choices().origin()
-        || scenario.architecture.kind != before.architecture.kind) {
-        m_curves.reset();
-        m_previous.reset();
-    }
-    if (resultsOf(own).front() != resultsOf(m_own).front())
-        next.result = resultsOf(own).front();
-    m_moving.reset();
-    return next;
-}
-
-void WhatIfModel::setBaseline(const BaselineChoice& choice) {
-    WhatIfQuestion next = m_question;
-    next.baseline = choice;
-    m_moving.reset();
-    change(next);
+QString WhatIfModel::move(Slider slider, double value) {
+    const bool continues = m_move && m_move->slider == slider;
+    WhatIfRequest start = m_move && continues ? m_move->start : request();
+    const ScenarioRequest next = start.with(slider, value).choices();
+    if (const std::vector<Fault> errors = runErrors(next.adapted().scenario);
+        !errors.empty() && runErrors(m_setup.scenario).empty())
+        return faultText(errors.front());
+    m_move = {slider, std::move(start), next, continues};
+    m_keepsServers = m_keepsServers || slider == Slider::Servers;
+    emit moved(next, continues);
+    return {};
 }
 
 void WhatIfModel::setAxis(Slider axis) {
@@ -150,7 +131,7 @@ void WhatIfModel::setAxis(Slider axis) {
 
 void WhatIfModel::setPinned(bool pinned) {
     m_question.isPinned = pinned;
-    m_moving.reset();
+    m_move.reset();
     computeCursor();
     emit curvesChanged();
     emit questionChanged();
@@ -167,9 +148,7 @@ void WhatIfModel::setRivals(
     WhatIfQuestion next = m_question;
     next.architectures = architectures;
     next.secondNetwork = network;
-    m_curves.reset();
-    m_previous.reset();
-    edit(next);
+    restart(next);
 }
 
 void WhatIfModel::setTarget(double accuracy) {
@@ -202,6 +181,8 @@ void WhatIfModel::setActive(bool active) {
 }
 
 std::optional<HostProfile> WhatIfModel::hostFor(const WhatIfQuestion& question) const {
+    if (question.request.choices().scenario().cluster.emulate)
+        return std::nullopt;
     const AdjustedSetup now = question.request.adjusted();
     return now.isOneComputer() ? m_measurements.hostProfile(now.setup.scenario) : std::nullopt;
 }

@@ -4,26 +4,30 @@
 #include "views/explore/curve_training.h"
 #include "views/widgets/latest_job.h"
 
-#include <QUndoStack>
 #include <optional>
+
+#include <QObject>
 
 namespace ringside {
 
 class Measurements;
 
 /// The question of the What if tab and its curves. Formulas answer at once, and simulations on
-/// background threads.
+/// background threads. It follows the window's setup, and edits it only through its signals.
 class WhatIfModel : public QObject {
     Q_OBJECT
 public:
     explicit WhatIfModel(const Measurements& measurements);
 
+    const ComparedSetup& setup() const { return m_setup; }
+    /// What the controls edit: the setup, or the emulated form of its measured machines.
+    WhatIfRequest request() const;
+    /// About that without Python code, planned faults and values that have no effect.
     const WhatIfQuestion& question() const { return m_question; }
     const AdjustedSetup& own() const { return m_own; }
     /// Those that act.
     const std::vector<Slider>& sliders() const { return m_sliders; }
     bool isPinned() const { return m_question.isPinned; }
-    QUndoStack& undoStack() { return m_undo; }
     double target() const { return m_target; }
 
     /// None while they are being computed, or have not been trained.
@@ -35,20 +39,16 @@ public:
     bool busy() const { return m_curvesJob.busy() || m_cursorJob.busy(); }
     const CurveTraining& training() const { return m_training; }
 
-    /// The scenario of the Run tab, to which reset() returns.
-    const Setup& start() const { return m_start.start(); }
-    /// Unless it `replaces` the question, the sliders follow only if they had the previous start
-    /// and nothing was trained.
-    void setStart(const WhatIfRequest&, const BaselineChoice&, bool replaces);
-    void reset();
-    /// Starts over, with a free axis and no previous curves.
-    void ask(const WhatIfQuestion&);
+    void setSetup(const ComparedSetup&);
+    /// The usual result, axis and curves.
+    void resetChart();
+    /// Replaces the setup, its baseline and the chart.
+    void ask(const ExampleQuestion&);
     /// The slider becomes the axis, unless that is pinned.
     void touch(Slider);
-    void move(Slider, double value);
-    void setRequest(const WhatIfRequest&);
-    /// Without an Undo step, as on the Run tab.
-    void setBaseline(const BaselineChoice&);
+    /// Returns why the value is refused; empty if it is not.
+    QString move(Slider, double value);
+    void setRequest(const WhatIfRequest& changed) { emit chosen(changed.choices()); }
     void setAxis(Slider);
     void setPinned(bool pinned);
     void setResult(WhatIfResult);
@@ -60,19 +60,25 @@ public:
     void setActive(bool active);
 
 signals:
+    void moved(const ringside::ScenarioRequest& request, bool continues);
+    void chosen(const ringside::ScenarioRequest& request);
+    void adopted(const ringside::ComparedSetup& setup, const QString& undoText);
+    void baselineChosen(const ringside::BaselineChoice& choice);
     void questionChanged();
     void curvesChanged();
     /// The user has set or used it.
     void targetChosen(double accuracy);
 
 private:
-    class Edit;
-
-    /// One Undo step, or a further move of the same slider.
-    void edit(WhatIfQuestion, bool continues = false, bool keepsRival = true);
-    /// With the baseline of the Run tab, or else against the fewest workers.
-    WhatIfQuestion withStartBaseline(WhatIfQuestion) const;
-    WhatIfQuestion withRequest(const WhatIfRequest&);
+    struct Move {
+        Slider slider;
+        WhatIfRequest start;
+        ScenarioRequest latest;
+        bool continues = false; ///< the previous curves are from before its first step
+    };
+    WhatIfRequest plottedRequest() const;
+    /// With the setup and its baseline, and without previous curves.
+    void restart(WhatIfQuestion);
     void estimateTraining();
     void change(WhatIfQuestion, bool keepsPrevious = false);
     std::optional<HostProfile> hostFor(const WhatIfQuestion&) const;
@@ -82,15 +88,13 @@ private:
     void takeTrainedCurves();
 
     const Measurements& m_measurements;
-    WhatIfRequest m_start;
-    BaselineChoice m_startBaseline;
+    ComparedSetup m_setup;
     WhatIfQuestion m_question;
     AdjustedSetup m_own;
     std::vector<Slider> m_sliders;
-    std::optional<Slider> m_moving; ///< the previous curves are from before its first move
-    WhatIfQuestion m_beforeMove; ///< all its moves are one change
+    std::optional<Move> m_move;
+    bool m_keepsServers = false; ///< their slider has set them for a rival's curve
     bool m_isActive = false;
-    QUndoStack m_undo;
     double m_target = 0.75;
     std::optional<WhatIfCurves> m_curves, m_previous, m_cursor;
     CurveTraining m_training;

@@ -212,7 +212,7 @@ void Session::restartWith(const Scenario& scenario) {
         return setScenario(scenario);
     if (scenario == m_nextScenario.value_or(m_scenario))
         return;
-    const bool restarts = (!m_stopAsked || m_startWanted) && validate(scenario).empty();
+    const bool restarts = (!m_stopAsked || m_startWanted) && runErrors(scenario).empty();
     m_nextScenario = scenario;
     m_nextFile.clear();
     stop();

@@ -3,11 +3,14 @@
 
 #include "engine/prediction/epoch_estimate.h"
 #include "engine/scenario/adaptation/worker_count.h"
+#include "engine/scenario/equivalence.h"
 #include "engine/scenario/partition/buckets.h"
 #include "engine/scenario/presets/workload_presets.h"
 #include "engine/scenario/sample_count.h"
+#include "engine/scenario/worker_limit.h"
 #include "engine/scenario/workload.h"
 #include "engine/simulated/epoch_time.h"
+#include "views/portable/whatif/adjusted_setup.h"
 #include "views/portable/words/number_text.h"
 
 #include <QCoreApplication>
@@ -77,17 +80,34 @@ Scenario withAffordableStep(const Scenario& scenario, const std::vector<Architec
     return reduced;
 }
 
-} // namespace
-
-bool needsSimulation(const Scenario& scenario) {
-    return !supports(scenario, Capability::Training) || scenario.cluster.gradientBytes;
+Scenario simulatedScenario(const Scenario& scenario) {
+    return isTooLargeToTrain(scenario) || (needsSimulation(scenario) && exceedsData(scenario))
+        ? asTimingStudy({scenario})
+        : scenario;
 }
 
-ShortSimulation shortSimulation(
-    const Scenario& scenario, const std::vector<ArchitectureKind>& kinds) {
+} // namespace
+
+bool isTooLargeToTrain(const Scenario& scenario) {
+    const int workers = scenario.cluster.workers;
+    return workloadOf(scenario) == Workload::Mlp && hasStatedTimes(scenario)
+        && (workers > maxWorkerProcesses || (workers > maxListedWorkers && exceedsData(scenario)));
+}
+
+bool needsSimulation(const Scenario& scenario) {
+    return !supports(scenario, Capability::Training) || scenario.cluster.gradientBytes
+        || isTooLargeToTrain(scenario);
+}
+
+std::vector<Fault> runErrors(const Scenario& scenario) {
+    return validate(simulatedScenario(scenario));
+}
+
+ShortSimulation shortSimulation(const Scenario& asked, const std::vector<ArchitectureKind>& kinds) {
+    const Scenario scenario = simulatedScenario(asked);
     if (!validate(scenario).empty()
         || !supports(scenario, Capability::Reconfiguration)) // a trace has its own limit
-        return {scenario, {}};
+        return {asked, {}};
     Scenario reduced = withAffordableStep(scenario, kinds);
     const bool sameStep = reduced == scenario;
     const Step wanted = totalSteps(scenario, assumedSampleCount(scenario));
@@ -102,6 +122,8 @@ ShortSimulation shortSimulation(
     report(ShortSimulationText::tr("buckets from %1 to %2"), gradientParts(scenario),
         gradientParts(reduced));
     report(ShortSimulationText::tr("steps from %1 to %2"), wanted, steps);
+    if (scenario != asked)
+        changes << ShortSimulationText::tr("timing only");
     if (changes.isEmpty())
         return {scenario, {}};
     reduced.training.steps = steps;
@@ -122,6 +144,8 @@ QString smallerStepText(const Scenario& asked, const Scenario& reduced) {
     if (asked.cluster.workers != reduced.cluster.workers)
         return ShortSimulationText::tr("The picture shows a smaller cluster, of %1.")
             .arg(workersText(reduced.cluster.workers));
+    if (asked.data != reduced.data)
+        return ShortSimulationText::tr("The picture shows simulated steps.");
     return asked.architecture == reduced.architecture
         ? QString()
         : ShortSimulationText::tr("The picture has fewer buckets.");

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "engine/scenario/scenario.h"
+#include "engine/scenario/validation/validate.h"
 
 #include <QString>
 
@@ -9,8 +10,13 @@
 
 namespace ringside {
 
-/// Whether the scenario states sizes that worker processes cannot train with.
+/// Whether an MLP has more workers than can run as processes, or than its data set has batches.
+/// A small cluster's batch must fit the data instead.
+bool isTooLargeToTrain(const Scenario& scenario);
+/// The same, or it states sizes that worker processes cannot train with.
 bool needsSimulation(const Scenario& scenario);
+/// Why Run cannot start. A simulation needs no full epoch.
+std::vector<Fault> runErrors(const Scenario& scenario);
 
 struct ShortSimulation {
     Scenario scenario;
@@ -21,7 +27,7 @@ struct ShortSimulation {
 /// It loses steps first, then buckets or units, and workers only if that is not enough. With
 /// `kinds`, it fits under each of those architectures.
 ShortSimulation shortSimulation(
-    const Scenario& scenario, const std::vector<ArchitectureKind>& kinds = {});
+    const Scenario& asked, const std::vector<ArchitectureKind>& kinds = {});
 
 /// "The picture shows a smaller cluster, of 128 workers." Empty if a step of both is the same.
 QString smallerStepText(const Scenario& asked, const Scenario& reduced);

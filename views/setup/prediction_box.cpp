@@ -117,7 +117,7 @@ void PredictionBox::setScenario(const Scenario& scenario, const Measurements& me
 void PredictionBox::showModel() {
     const Scenario& scenario = m_model.scenario;
     if (!supports(scenario, Capability::Prediction))
-        return emit summaryChanged({}, {});
+        return;
     const auto known = forecast(m_model, scenario.architecture.kind, scenario.cluster.workers);
     const Forecast shown = asReported(known.value_or(Forecast{}));
     m_predicted.unit->setText(perReportedPartText(scenario));
@@ -131,10 +131,6 @@ void PredictionBox::showModel() {
                   .trimmed());
     showParts(shown);
     showMeasured(shown.epochSeconds);
-    emit summaryChanged(known ? reportedTimeText(scenario, shown.epochSeconds) : QString(),
-        !known                                                 ? QString()
-            : !supports(scenario, Capability::BuiltInMessages) ? tr("built-in algorithm")
-                                                               : sourceText(shown.source));
 }
 
 void PredictionBox::showMeasured(double predictedSeconds) {

@@ -19,10 +19,6 @@ public:
     explicit PredictionBox(QWidget* parent = nullptr);
     void setScenario(const Scenario& scenario, const Measurements& measurements);
 
-signals:
-    /// Both are empty if there is no prediction.
-    void summaryChanged(const QString& epochTime, const QString& source);
-
 private:
     struct Hero {
         QLabel* name = nullptr;

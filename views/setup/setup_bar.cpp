@@ -18,9 +18,11 @@
 #include "views/scenario/architecture_box.h"
 #include "views/scenario/choice_list.h"
 #include "views/scenario/fixed_width_box.h"
+#include "views/session/short_simulation.h"
 #include "views/widgets/plain_label.h"
 
 #include <QBoxLayout>
+#include <QCoreApplication>
 #include <QEvent>
 #include <QPushButton>
 #include <QStandardItemModel>
@@ -270,8 +272,11 @@ void SetupBar::setScenario(const Scenario& scenario, const ScenarioRequest& requ
     addChoices(m_model, models.choices());
     m_model->setCurrentIndex(models.current());
     const QString preset = usesAllreduceTable(scenario) ? QString() : unlistedNetworkName(scenario);
+    const bool hasNodes = scenario.cluster.gpusPerNode && scenario.cluster.emulate;
     fillChoices(m_network, selectableNetworks(scenario), scenario,
-        preset.isEmpty() ? networkText(scenario) : preset);
+        !preset.isEmpty() ? preset
+            : hasNodes    ? networkName(scenario)
+                          : networkText(scenario));
 
     fillChoices(
         m_stragglers, stragglerChoices(request.scenario()), scenario, stragglerText(scenario));
@@ -307,15 +312,20 @@ void SetupBar::showArchitectures() {
 void SetupBar::showWorkers() {
     m_workers->clear();
     for (const int count : offeredWorkers(m_request)) {
-        const Adaptation result = supports(m_scenario, Capability::Training)
+        const std::int64_t fixed = m_request.fixedGlobalBatch();
+        const Adaptation result = supports(m_scenario, Capability::Training) || fixed > 0
             ? m_request.withWorkers(count).adapted()
             : Adaptation();
         const QString obstacle = count == m_scenario.cluster.workers || !m_adaptation.errors.empty()
             ? QString()
             : briefObstacle(result);
-        m_workers->addItem(obstacle.isEmpty()
+        const QString remark = obstacle.isEmpty() && fixed > 0
+                && globalBatch(result.scenario) != fixed && count != m_scenario.cluster.workers
+            ? tr("global batch %1").arg(countText(globalBatch(result.scenario)))
+            : obstacle;
+        m_workers->addItem(remark.isEmpty()
                 ? workersText(count)
-                : QStringLiteral("%1 (%2)").arg(workersText(count), obstacle),
+                : QStringLiteral("%1 (%2)").arg(workersText(count), remark),
             count);
         if (!obstacle.isEmpty())
             setEntryEnabled(m_workers, m_workers->count() - 1, false,
@@ -344,9 +354,19 @@ void SetupBar::showOptions() {
 
 void SetupBar::showSummary() {
     QStringList notes = adaptationNoteTexts(m_adaptation);
-    const QStringList facts = setupFacts(m_scenario, true);
+    QStringList facts = setupFacts(m_scenario, true);
     const QString separator = QStringLiteral(" · ");
     QStringList warnings;
+    if (supports(m_scenario, Capability::Training) && needsSimulation(m_scenario))
+        warnings << (m_scenario.cluster.gradientBytes ? tr("⚠ no training: gradient size set")
+                                                      : tr("⚠ no training: too many workers"));
+    if (const std::int64_t fixed = m_request.fixedGlobalBatch(); fixed > 0) {
+        const QString batch = globalBatchText(m_scenario);
+        facts.removeAll(QCoreApplication::translate("SetupSummary", "global batch %1").arg(batch));
+        facts.prepend(fixed == globalBatch(m_scenario)
+                ? tr("fixed global batch %1").arg(batch)
+                : tr("⚠ global batch %1, not the fixed %2").arg(batch, countText(fixed)));
+    }
     for (const AdaptationReason note : m_adaptation.notes)
         warnings << QStringLiteral("⚠ %1").arg(briefNoteText(note));
     if (const QString memory = memoryWarningText(m_scenario); !memory.isEmpty()) {

@@ -13,6 +13,7 @@
 #include "views/portable/words/catalog_words.h"
 #include "views/portable/words/fault_text.h"
 #include "views/portable/words/number_text.h"
+#include "views/session/short_simulation.h"
 #include "views/setup/field_editor.h"
 #include "views/setup/more_settings.h"
 #include "views/setup/prediction_box.h"
@@ -286,7 +287,7 @@ void SetupPanel::showFacts() {
 }
 
 void SetupPanel::showFaults() {
-    const std::vector<Fault> faults = validate(m_scenario);
+    const std::vector<Fault> faults = runErrors(m_scenario);
     m_runnable = faults.empty();
     m_note->setText(faults.empty() ? QString() : faultText(faults.front()));
     m_note->setVisible(!m_note->text().isEmpty());

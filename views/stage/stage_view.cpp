@@ -86,7 +86,7 @@ void StageView::showIdle() {
     m_frame = idleFrame(m_scenario);
     if (!m_asks)
         return update();
-    const std::vector<Fault> faults = validate(m_scenario);
+    const std::vector<Fault> faults = runErrors(m_scenario);
     m_caption.prompt = m_starting ? tr("Starting")
         : faults.empty()          ? tr("Press Run")
                                   : tr("Not ready yet");

@@ -113,8 +113,8 @@ void CompareTab::compareScenarios(const std::vector<Scenario>& scenarios) {
     page().runScenarios(scenarios);
 }
 
-void CompareTab::addScenarios(const std::vector<Scenario>& scenarios) {
-    page().showScenarios(scenarios);
+void CompareTab::addVariants(const std::vector<Variant>& variants) {
+    page().addVariants(variants);
 }
 
 void CompareTab::reportProgress() {

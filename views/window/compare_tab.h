@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/scenario/adaptation/variant.h"
 #include "views/widgets/lazy_page.h"
 #include "views/window/workbench.h"
 
@@ -29,8 +30,8 @@ public:
     void compare(const QString& first = {}, const QString& second = {});
     /// Shows exactly these scenarios with their results, and leaves the setup as it is.
     void compareScenarios(const std::vector<Scenario>& scenarios);
-    /// Adds the later scenarios to the variants if the first one is their baseline already.
-    void addScenarios(const std::vector<Scenario>& scenarios);
+    /// See ComparePage::addVariants().
+    void addVariants(const std::vector<Variant>& variants);
 
 signals:
     /// Describes the work in progress; empty if there is none.

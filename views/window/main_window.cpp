@@ -96,8 +96,9 @@ void MainWindow::arrange() {
     tabs().setPage(Tab::Run, m_runPage);
     setCentralWidget(new OverflowArea(&tabs()));
     connect(&tabs(), &MainTabs::aboutToChange, this, [this, topBar](Tab tab) {
-        topBar->setVisible(tab == Tab::Run || tab == Tab::Compare);
-        m_runBar->setVisible(tab == Tab::Run);
+        m_bench.setup.setExploring(tab == Tab::WhatIf);
+        topBar->setVisible(tab != Tab::Lessons);
+        m_runBar->setVisible(tab != Tab::Compare);
         m_runPage->controls()->setVisible(tab == Tab::Run);
         if (tab == Tab::Lessons)
             m_bench.notice->dismissTransient();
@@ -177,10 +178,7 @@ void MainWindow::makeParts() {
         ->setShortcut(QKeySequence::Quit);
 
     connect(opener, &FileOpener::whatIfRequested, whatIf, &WhatIfTab::showExplore);
-    connect(opener, &FileOpener::layoutsRequested, whatIf, [whatIf] {
-        whatIf->showExplore();
-        whatIf->showLayouts();
-    });
+    connect(opener, &FileOpener::layoutsRequested, whatIf, &WhatIfTab::showLayouts);
     connect(opener, &FileOpener::pythonFileChosen, python, &PythonRuns::open);
     connect(python, &PythonRuns::opened, opener, &FileOpener::imported);
     connect(forks, &Forks::compareWanted, compare, &CompareTab::compare);
@@ -194,7 +192,7 @@ void MainWindow::makeParts() {
     connect(scaling, &ScalingRuns::busy, status, &StatusStrip::setElsewhere);
     connect(calibration, &AutoCalibration::busy, status, &StatusStrip::setElsewhere);
     connect(compare, &CompareTab::busy, status, &StatusStrip::setElsewhere);
-    connect(whatIf, &WhatIfTab::compareWanted, compare, &CompareTab::addScenarios);
+    connect(whatIf, &WhatIfTab::compareWanted, compare, &CompareTab::addVariants);
     connect(charts, &ChartColumn::explainWanted, explanation, &RunExplanation::explainFile);
     connect(charts, &ChartColumn::restoreWanted, &m_bench.setup, &SetupEdits::returnTo);
     connect(charts, &ChartColumn::comparisonWanted, compare, &CompareTab::compareScenarios);

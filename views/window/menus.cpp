@@ -220,9 +220,7 @@ EditMenu::EditMenu(Workbench& bench, SetupPanel* setup, SetupBar* bar)
 }
 
 void EditMenu::addUndo() {
-    QUndoGroup& stack = m_bench.undo;
-    stack.addStack(&m_bench.setup.undoStack());
-    m_bench.setup.undoStack().setActive();
+    const QUndoStack& stack = m_bench.setup.undoStack();
     QAction* undo = stack.createUndoAction(this, tr("&Undo"));
     undo->setObjectName(QStringLiteral("undo"));
     undo->setShortcut(QKeySequence::Undo);

@@ -7,7 +7,10 @@
 #include "engine/scenario/code/script_trace.h"
 #include "engine/scenario/workload.h"
 #include "views/charts/run_figures.h"
+#include "views/charts/run_results.h"
 #include "views/portable/moment/stall.h"
+#include "views/portable/scenario/workload_view.h"
+#include "views/portable/words/catalog_words.h"
 #include "views/portable/words/number_text.h"
 #include "views/session/session.h"
 #include "views/session/short_simulation.h"
@@ -102,7 +105,8 @@ void RunBar::changeEvent(QEvent* event) {
     QWidget::changeEvent(event);
 }
 
-void RunBar::showSession(const Session& session, bool runnable, bool seriesRuns) {
+void RunBar::showRun(const RunResults& results, bool runnable, bool seriesRuns) {
+    const Session& session = results.session();
     const SessionState state = session.state();
     const bool busy = state == SessionState::Starting || state == SessionState::Running;
     m_run->setEnabled(runnable && !busy);
@@ -110,26 +114,24 @@ void RunBar::showSession(const Session& session, bool runnable, bool seriesRuns)
     m_stop->setEnabled(seriesRuns || state != SessionState::Idle);
     m_finish->setEnabled(session.canFinishNow());
     m_finish->setVisible(state != SessionState::Idle);
-    showProgress(session);
+    const RunStore& store = session.store();
+    const bool hasProgress = !store.empty()
+        && (state != SessionState::Idle || (session.showsScenario() && !store.rounds().empty()));
+    m_bar->setVisible(hasProgress);
+    hasProgress ? showProgress(session) : showPrediction(results);
 }
 
-void RunBar::setPrediction(const QString& epochTime, const QString& source) {
-    m_predictedTime = epochTime;
-    m_predictionSource = source;
-    if (!m_bar->isHidden())
-        return;
-    m_epoch->setText(epochTime);
-    m_left->setText(source);
+void RunBar::showPrediction(const RunResults& results) {
+    const Scenario& scenario = results.session().scenario();
+    const std::optional<Forecast> known = results.prediction();
+    m_epoch->setText(known ? reportedTimeText(scenario, known->epochSeconds) : QString());
+    m_left->setText(!known                                    ? QString()
+            : supports(scenario, Capability::BuiltInMessages) ? sourceText(known->source)
+                                                              : tr("built-in algorithm"));
 }
 
 void RunBar::showProgress(const Session& session) {
     const RunStore& store = session.store();
-    const bool shown = !store.empty()
-        && (session.state() != SessionState::Idle
-            || (session.showsScenario() && !store.rounds().empty()));
-    m_bar->setVisible(shown);
-    if (!shown)
-        return setPrediction(m_predictedTime, m_predictionSource);
     if (store.rounds().empty() || !store.run()) {
         m_left->setText(session.state() == SessionState::Idle ? tr("no step was completed")
                 : needsSimulation(store.scenario())           ? tr("simulating")

@@ -11,6 +11,8 @@ class QPushButton;
 
 namespace ringside {
 
+class RunResults;
+
 /// Run, Stop and Finish, beside the run's progress or the predicted epoch time.
 class RunBar : public QWidget {
     Q_OBJECT
@@ -18,9 +20,7 @@ public:
     explicit RunBar(QWidget* parent = nullptr);
 
     /// Shows the buttons and the progress of a session's run. `runnable`: the set-up has no faults.
-    void showSession(const Session& session, bool runnable, bool seriesRuns = false);
-    /// Shown while there is no run.
-    void setPrediction(const QString& epochTime, const QString& source);
+    void showRun(const RunResults& results, bool runnable, bool seriesRuns = false);
     void setAccent(const QColor& accent);
     /// Only Run and Stop.
     void setBrief(bool brief);
@@ -35,6 +35,7 @@ protected:
 
 private:
     void fitWidth();
+    void showPrediction(const RunResults& results);
     void showProgress(const Session& session);
     static QString timeLeft(const Session& session, double share);
 
@@ -45,7 +46,6 @@ private:
     QLabel* m_left;
     QProgressBar* m_bar;
     QWidget* m_details; ///< Finish and the progress
-    QString m_predictedTime, m_predictionSource;
 };
 
 } // namespace ringside

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/window/run_controls.h"
 
-#include "views/setup/prediction_box.h"
+#include "views/charts/chart_catalog.h"
 #include "views/setup/setup_panel.h"
 #include "views/window/run_bar.h"
 
@@ -51,8 +51,10 @@ void RunControls::connectBar() {
     connect(m_bar, &RunBar::stopPressed, this, &RunControls::stop);
 
     connect(m_bar, &RunBar::finishPressed, this, &RunControls::finish);
-    connect(m_setup->findChild<PredictionBox*>(), &PredictionBox::summaryChanged, m_bar,
-        &RunBar::setPrediction);
+    connect(&m_bench.results, &RunResults::outdated, this, [this, &session](int triggers) {
+        if (session.state() == SessionState::Idle && (triggers & (OnEpochTime | OnAnswer)) != 0)
+            refresh();
+    });
     session.setPace(m_bench.settings.pace());
 }
 
@@ -77,6 +79,7 @@ void RunControls::start() {
         typed->clearFocus();
         typed->setFocus();
     }
+    m_bench.setup.commit();
     if (!m_bench.tabs->clickPrimaryButton() && m_bench.tabs->current() != Tab::Compare
         && canStart())
         m_bench.session.start();
@@ -128,7 +131,7 @@ void RunControls::refresh() {
     m_pause->setEnabled(m_bench.navigator->canPause());
     m_pause->setText(m_bench.player->isPlaying() ? tr("&Pause") : tr("Res&ume"));
     m_finish->setEnabled(session.canFinishNow());
-    m_bar->showSession(session, m_setup->runnable(), m_seriesRuns);
+    m_bar->showRun(m_bench.results, m_setup->runnable(), m_seriesRuns);
 }
 
 } // namespace ringside

@@ -12,9 +12,11 @@
 #include "views/scenario/scenario_name.h"
 #include "views/session/run_settings.h"
 #include "views/session/session.h"
+#include "views/session/short_simulation.h"
 #include "views/window/window_settings.h"
 
 #include <QApplication>
+#include <QScopedValueRollback>
 #include <QSlider>
 #include <QUndoCommand>
 
@@ -27,6 +29,7 @@ namespace ringside {
 namespace {
 
 constexpr qint64 sameMoveMs = 1000;
+constexpr int sliderRestMs = 120;
 
 bool isExample(const Scenario& scenario) {
     const auto& examples = builtInScenarios();
@@ -45,6 +48,8 @@ QString editText(const ScenarioRequest& before, const ScenarioRequest& after) {
         return SetupEdits::tr("Architecture: from %1 to %2")
             .arg(architectureShortName(before.architecture()),
                 architectureShortName(after.architecture()));
+    if (before.fixedGlobalBatch() != after.fixedGlobalBatch())
+        return SetupEdits::tr("Global batch");
     const QString text = changeText(before.scenario(), after.scenario());
     return text.isEmpty() ? changeText(before.interactive(), after.interactive()) : text;
 }
@@ -59,7 +64,9 @@ ScenarioRequest defaultRequest() {
 ScenarioRequest lastRequest(const WindowSettings& settings) {
     ScenarioRequest request = defaultRequest();
     try {
-        const Scenario scenario = scenarioFromJson(settings.setup().toStdString());
+        const Scenario scenario = uncheckedScenario(settings.setup().toStdString());
+        if (!runErrors(scenario).empty())
+            return request;
         request = ScenarioRequest(scenario);
         const ScenarioRequest saved = ScenarioRequest::fromText(settings.request().toStdString());
         return haveSameSettings(saved.adapted().scenario, scenario) ? saved : request;
@@ -109,6 +116,9 @@ SetupEdits::SetupEdits(Session& session, WindowSettings& settings)
     , m_settings(settings)
     , m_setup{ScenarioRequest::exactly(session.scenario())}
     , m_adapted(session.scenario()) {
+    m_rest.setSingleShot(true);
+    m_rest.setInterval(sliderRestMs);
+    connect(&m_rest, &QTimer::timeout, this, [this] { updateSession(Source::Choice); });
     m_keep.setSingleShot(true);
     m_keep.setInterval(keepAfterMs);
     connect(&m_keep, &QTimer::timeout, this, &SetupEdits::keep);
@@ -157,21 +167,31 @@ bool SetupEdits::appliesLive(const Scenario& scenario) const {
 /// code never starts unasked.
 bool SetupEdits::needsNewRun(const Scenario& scenario, Source source) const {
     const Scenario& last = m_session.scenario();
-    return source != Source::OtherScenario && m_session.endedByItself() && m_session.showsScenario()
-        && scenario.python == last.python && validate(scenario).empty();
+    return source != Source::OtherScenario && !m_isExploring && m_session.endedByItself()
+        && m_session.showsScenario() && scenario.python == last.python
+        && runErrors(scenario).empty();
 }
 
 void SetupEdits::setBaseline(const BaselineChoice& choice) {
+    commit();
     m_setup = ComparedSetup(m_setup.request, choice);
-    m_gesture.reset();
+    emit currentChanged();
     emit setupChanged(m_setup);
 }
 
 void SetupEdits::apply(const ComparedSetup& setup, Source source) {
+    if (m_isExploring && setup.request != request())
+        m_session.stop();
     m_setup = setup;
-    m_adapted = namedAdaptation(setup.request);
     m_gesture.reset();
-    emit setupChanged(setup);
+    m_isSliding ? m_rest.start() : updateSession(source);
+    emit currentChanged();
+}
+
+void SetupEdits::updateSession(Source source) {
+    m_rest.stop();
+    m_adapted = namedAdaptation(request());
+    emit setupChanged(m_setup);
     const bool startsRun = needsNewRun(m_adapted, source);
     if (source != Source::OtherScenario && appliesLive(m_adapted))
         m_session.changeLive(m_adapted);
@@ -187,7 +207,9 @@ void SetupEdits::push(const ComparedSetup& setup, Source source, const QString& 
     const auto applyStep = [this, source, keepsRival](const ComparedSetup& next) {
         apply(keepsRival ? next.holding(m_setup.choice.heldRival) : next, source);
     };
-    const ComparedSetup next = setup.holding(keepsRival ? m_setup.choice.heldRival : std::nullopt);
+    const ComparedSetup next = source == Source::OtherScenario
+        ? setup
+        : setup.holding(keepsRival ? m_setup.choice.heldRival : std::nullopt);
     if (next != m_setup)
         m_undo.push(new RequestEdit(m_setup, next, applyStep, text, gesture));
 }
@@ -238,8 +260,27 @@ void SetupEdits::endDrag() {
     commit();
 }
 
+void SetupEdits::slide(const ScenarioRequest& chosen, bool continues) {
+    Gesture gesture = continues && m_gesture ? *m_gesture : Gesture{m_setup, {}, ++m_gestures};
+    const QScopedValueRollback sliding(m_isSliding, true);
+    push(afterChoice(gesture.start, chosen), Source::Choice, {}, gesture.id);
+    m_gesture = std::move(gesture);
+}
+
 void SetupEdits::commit() {
     m_gesture.reset();
+    if (m_rest.isActive())
+        updateSession(Source::Choice);
+}
+
+void SetupEdits::setExploring(bool exploring) {
+    commit();
+    m_isExploring = exploring;
+}
+
+/// Its own rival replaces a held one.
+void SetupEdits::adopt(const ComparedSetup& setup, const QString& text) {
+    push(setup, Source::OtherScenario, text);
 }
 
 void SetupEdits::returnTo(const ComparedSetup& setup) {
@@ -266,6 +307,7 @@ void SetupEdits::loadExample(const Scenario& example, const QString& text) {
 void SetupEdits::reset() {
     push(ComparedSetup(request().isChanged() ? request().reset() : defaultRequest()), Source::Reset,
         tr("Reset"));
+    emit wasReset();
 }
 
 void SetupEdits::restore() {
@@ -278,6 +320,8 @@ void SetupEdits::begin(const ScenarioRequest& request) {
 }
 
 void SetupEdits::keep() {
+    if (m_rest.isActive())
+        updateSession(Source::Choice);
     m_keep.stop();
     if (!scriptOf(m_adapted)
         && !scriptOf(m_setup.request.origin())) { // a trace is too large for the settings

@@ -36,6 +36,13 @@ public:
     /// One choice, which gets a baseline. A run restarts unless it can take the change while it
     /// runs. A drag is one choice, and so are quick steps of one control until commit().
     void choose(const ScenarioRequest& chosen);
+    /// A move of a slider in What if; one that `continues` the last is the same choice. The session
+    /// gets it once the slider rests, or with commit(), so that the chart alone follows a drag.
+    void slide(const ScenarioRequest& chosen, bool continues);
+    /// One choice that brings its own baseline.
+    void adopt(const ComparedSetup& setup, const QString& text);
+    /// While exploring, a change stops the run in progress, and starts none.
+    void setExploring(bool exploring);
     /// Chooses what differs from shown().
     void edit(const Scenario& edited);
     void commit();
@@ -65,6 +72,9 @@ public:
     void keep();
 
 signals:
+    /// current() has changed.
+    void currentChanged();
+    void wasReset();
     /// Before the session gets the adaptation; changed() follows.
     void setupChanged(const ringside::ComparedSetup& setup);
     void changed();
@@ -89,6 +99,7 @@ private:
     void push(
         const ComparedSetup& setup, Source source, const QString& text = {}, int gesture = -1);
     void apply(const ComparedSetup& setup, Source source = Source::OtherScenario);
+    void updateSession(Source source);
     void endDrag();
     void adoptLiveChanges();
     void onScenarioChanged();
@@ -100,6 +111,8 @@ private:
     std::optional<Gesture> m_gesture;
     int m_gestures = 0;
     std::optional<ScenarioRequest> m_dragged; ///< needs a new run, which waits for the release
+    QTimer m_rest; ///< runs while the session lacks a slider's latest move
+    bool m_isSliding = false, m_isExploring = false;
     QUndoStack m_undo;
     QTimer m_keep; ///< gathers edits
     bool m_saidUnkept = false;

@@ -5,11 +5,10 @@
 #include "engine/results/epoch_evaluation.h"
 #include "engine/scenario/workload.h"
 #include "views/charts/run_results.h"
+#include "views/charts/run_status.h"
 #include "views/portable/words/catalog_words.h"
 #include "views/portable/words/verdict_words.h"
 #include "views/scenario/background_estimates.h"
-#include "views/session/short_simulation.h"
-#include "views/session/status_sentence.h"
 #include "views/theme/window_style.h"
 #include "views/widgets/headline.h"
 #include "views/widgets/plain_label.h"
@@ -136,8 +135,12 @@ void StatusStrip::showCalculation(bool isRunShown) {
         calculation, calculationRemark(calculation, estimate) + u' ' + remarks);
 }
 
-void StatusStrip::showKind(RunKind kind) {
-    m_badge->setText(runKindText(kind));
+void StatusStrip::showKind(const RunStatus& status) {
+    const std::optional<RunKind> kind = status.kind;
+    m_badge->setText(kind            ? runKindText(*kind)
+            : !m_elsewhere.isEmpty() ? tr("busy")
+            : status.isResult        ? tr("not run yet")
+                                     : tr("idle"));
     m_badge->setToolTip(
         kind == RunKind::Emulated ? tr(
             "The processes and gradients are real, but their times follow from the settings. "
@@ -214,7 +217,6 @@ QStringList StatusStrip::facts(bool isRunShown) const {
 }
 
 void StatusStrip::refresh() {
-    const QString warning = m_session.warning();
     const bool idle = m_session.state() == SessionState::Idle;
     const bool waits = !m_elsewhere.isEmpty() && m_session.state() == SessionState::Starting;
     const bool isTested = !m_modelTest.lead.isEmpty();
@@ -225,73 +227,17 @@ void StatusStrip::refresh() {
     m_explain->setVisible(shown && idle && run && run->kind == RunKind::Measured
         && !m_session.failed()
         && supports(m_session.store().scenario(), Capability::BuiltInMessages));
-    m_answer = {};
-    m_isResult = false;
-    if (shown) {
-        showRun();
-    } else if (isTested) {
-        showKind(RunKind::Measured);
-        m_answer = m_modelTest;
-    } else {
-        m_badge->setText(m_elsewhere.isEmpty() ? tr("idle") : tr("busy"));
-        m_badge->setToolTip({});
-        m_badge->setAccessibleDescription({});
-        m_answer.cause
-            = m_elsewhere.isEmpty() ? StatusSentence::beforeRun(m_session.scenario()) : m_elsewhere;
-        if (const TriedRow* saved
-            = m_session.store().empty() ? m_results.tried().displayed() : nullptr) {
-            showKind(saved->kind);
-            showResult();
-        }
-    }
-    if (!warning.isEmpty())
-        m_answer.cause = warning;
-    setWarns(!warning.isEmpty());
+    RunStatus status = isTested ? RunStatus{m_modelTest, RunKind::Measured}
+        : waits                 ? RunStatus()
+                                : runStatus(m_results);
+    if (!shown && !isTested && !m_elsewhere.isEmpty())
+        status.answer.cause = m_elsewhere;
+    showKind(status);
+    setWarns(!m_session.warning().isEmpty());
     m_sentence->setLive(!idle);
-    m_answer.cause = m_answer.cause.simplified();
-    m_sentence->setAnswer(m_answer, m_results.offersBaselines(), m_isResult && !m_warns);
+    m_sentence->setAnswer(status.answer, m_results.offersBaselines(), status.isResult);
     showCalculation(shown);
     fitCorner();
-}
-
-void StatusStrip::showRun() {
-    const RunStore& store = m_session.store();
-    const bool idle = m_session.state() == SessionState::Idle;
-    showKind(store.run()                        ? store.run()->kind
-            : needsSimulation(store.scenario()) ? RunKind::Simulated
-                                                : kindOfProcesses(store.scenario()));
-    if (idle && !m_session.lostRecord().isEmpty())
-        m_answer.cause = tr("%1 The partial run is saved.").arg(m_session.lostRecord());
-    else if (idle && m_session.failed())
-        m_answer.cause = tr("The run failed: %1").arg(m_session.reason());
-    else if (store.rounds().empty() && (idle || m_results.answer().lead.isEmpty()))
-        m_answer.cause = idle ? m_session.reason() : startWords();
-    else
-        showResult();
-}
-
-void StatusStrip::showResult() {
-    const QString ready = m_answer.cause;
-    m_isResult = !m_session.store().empty();
-    m_answer = m_results.answer();
-    m_answer.cause = m_session.store().empty()
-        ? ready
-        : StatusSentence::onScreen(m_session.store(), m_results.totals().get(), m_results.step(),
-            m_answer.lead.isEmpty() ? std::nullopt : std::optional(m_answer.cause));
-    if (!m_session.warning().isEmpty())
-        m_answer.price = {};
-}
-
-QString StatusStrip::startWords() const {
-    if (needsSimulation(m_session.scenario()))
-        return tr("Simulating the timing. Nothing is trained.");
-    if (const auto [done, total] = m_session.machines().measuring(); done < total)
-        return tr("Measuring the network: %1 of %2 links.").arg(done).arg(total);
-    const auto& machines = m_session.machines().list();
-    const auto away = std::ranges::count(machines, false, &GuestMachine::isHere);
-    return m_session.machines().areLent() && away > 0
-        ? tr("Waiting for %n machine(s).", nullptr, int(away))
-        : tr("Starting the processes.");
 }
 
 void StatusStrip::setWarns(bool warns) {

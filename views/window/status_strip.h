@@ -19,6 +19,7 @@ class CalculationLine;
 class Measurements;
 class Headline;
 class RunResults;
+struct RunStatus;
 
 /// The page's headline, with the result and its cause, and what kind of numbers these are. While
 /// something is wrong, a warning replaces the cause: on amber and with a sign.
@@ -55,14 +56,11 @@ protected:
 private:
     void refresh();
     void setUpButtons();
-    void showRun();
-    void showResult();
     void showCalculation(bool isRunShown);
-    void showKind(RunKind kind);
+    void showKind(const RunStatus& status);
     bool hasCalculation(bool isRunShown) const;
     QString spokenCalculation() const;
     QStringList facts(bool isRunShown) const;
-    QString startWords() const;
     void setWarns(bool warns);
     void fitCorner();
 
@@ -81,11 +79,9 @@ private:
     std::optional<ModelInput> m_calculated; ///< none while its estimate is pending
     QString m_remarks; ///< what the calculation ends with
     SetupAnswer m_modelTest;
-    SetupAnswer m_answer; ///< whose cause may be another sentence
     QString m_elsewhere, m_progress;
     bool m_warns = false, m_presenting = false;
     bool m_hasCalculation = false;
-    bool m_isResult = false; ///< the sentence is the cause of a result
 };
 
 } // namespace ringside

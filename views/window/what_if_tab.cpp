@@ -8,7 +8,6 @@
 #include "views/help/manual_window.h"
 
 #include <QMenu>
-#include <QTabBar>
 #include <QVBoxLayout>
 
 namespace ringside {
@@ -20,19 +19,12 @@ constexpr int curvesSubTab = 0, layoutsSubTab = 1;
 WhatIfTab::WhatIfTab(Workbench& bench)
     : QObject(bench.window)
     , m_bench(bench)
-    , m_tabs(new QTabBar)
     , m_scriptAdvice(new LazyPage<ScriptAdvicePage>([this] { return createScriptAdvice(); }))
     , m_explorer(new LazyPage<ExploreWindow>([this] { return createExplorer(); })) {
-    for (const QString& title : {tr("Chart"), tr("Layouts")})
-        m_tabs->addTab(title);
-    m_tabs->setAccessibleName(tr("What if"));
-    m_tabs->setExpanding(false);
-    m_tabs->setDrawBase(false);
     auto* page = new QWidget;
     auto* column = new QVBoxLayout(page);
     column->setContentsMargins({});
     column->setSpacing(0);
-    column->addWidget(m_tabs);
     column->addWidget(m_explorer);
     column->addWidget(m_scriptAdvice);
     m_scriptAdvice->hide();
@@ -41,38 +33,21 @@ WhatIfTab::WhatIfTab(Workbench& bench)
     bench.figureProviders[Tab::WhatIf] = [this] {
         return m_explorer->isVisible() ? m_explorer->content().figures() : std::vector<Figure>();
     };
-    connect(m_tabs, &QTabBar::currentChanged, this, [this] {
-        if (auto* area = qobject_cast<EnlargeArea*>(m_explorer->widget()))
-            area->restore();
-        updatePage();
-    });
-    connect(bench.tabs, &MainTabs::currentChanged, this, &WhatIfTab::updatePage);
-    connect(&bench.session, &Session::scenarioChanged, this, &WhatIfTab::updatePage);
-    connect(&bench.session, &Session::fileOpened, this, [this] {
-        if (m_bench.tabs->current() == Tab::WhatIf
-            && supports(m_bench.session.scenario(), Capability::Prediction))
-            explore(m_bench.cluster().scenario, true);
-    });
-    connect(&bench.session, &Session::runFinished, this, &WhatIfTab::updatePage,
-        Qt::QueuedConnection); // after the run has been added to the measurements
+    connect(bench.tabs, &MainTabs::aboutToChange, this, &WhatIfTab::updatePage);
+    connect(&bench.setup, &SetupEdits::currentChanged, this, &WhatIfTab::updatePage);
+    connect(&bench.measurements, &Measurements::changed, this, &WhatIfTab::updatePage);
     bench.menus.unlisted->addAction(tr("What would help most"), this, &WhatIfTab::showExplore)
         ->setShortcut(Qt::CTRL | Qt::SHIFT | Qt::Key_X);
 }
 
 ExploreWindow* WhatIfTab::createExplorer() {
-    auto* page
-        = new ExploreWindow(m_bench.measurements, m_bench.paths.coordinator, m_bench.paths.runs);
+    auto* page = new ExploreWindow(
+        m_bench.results, m_bench.measurements, m_bench.paths.coordinator, m_bench.paths.runs);
     m_bench.appearance.dress(page);
-    connect(page, &ExploreWindow::adopted, this, [this](const Scenario& explored) {
-        m_bench.setup.loadExample(explored, tr("Scenario from What if"));
-        m_bench.session.start();
-        m_bench.tabs->select(Tab::Run);
-    });
-    connect(page, &ExploreWindow::animationWanted, this, &WhatIfTab::animate);
+    connect(page, &ExploreWindow::runWanted, &m_bench.session, &Session::start);
     connect(page, &ExploreWindow::manualWanted, this, &WhatIfTab::openManual);
-    connect(page, &ExploreWindow::pageWanted, this, &WhatIfTab::select);
     WhatIfModel* model = &page->model();
-    m_bench.undo.addStack(&model->undoStack());
+    connectEdits(model);
     const auto followTarget = [this, model] {
         if (m_bench.target.accuracy() > 0)
             model->setTarget(m_bench.target.accuracy());
@@ -89,18 +64,27 @@ ExploreWindow* WhatIfTab::createExplorer() {
 ScriptAdvicePage* WhatIfTab::createScriptAdvice() {
     auto* page = new ScriptAdvicePage(m_bench.measurements);
     m_bench.appearance.dress(page);
-    connect(page, &ScriptAdvicePage::animationWanted, this, &WhatIfTab::animate);
-    connect(page, &ScriptAdvicePage::compareWanted, this, &WhatIfTab::compareWanted);
+    connect(page, &ScriptAdvicePage::animationWanted, this, [this](const Scenario& scenario) {
+        m_bench.setup.replace(scenario, tr("Scenario from What if"));
+        m_bench.session.start();
+    });
+    connect(
+        page, &ScriptAdvicePage::compareWanted, this, [this](const std::vector<Scenario>& pair) {
+            emit compareWanted({{.origin = pair[0]}, {.origin = pair[1]}});
+        });
     return page;
 }
 
-void WhatIfTab::animate(const Scenario& scenario) {
-    if (m_bench.session.state() != SessionState::Idle)
-        return m_bench.say({tr("A run is in progress. Stop it first.")});
-    m_bench.tabs->select(Tab::Run);
-    m_bench.setup.replace(scenario, tr("Scenario from What if"));
-    m_bench.session.start();
-    m_followed = m_bench.cluster().scenario; // the sliders stay where they are
+void WhatIfTab::connectEdits(WhatIfModel* model) {
+    SetupEdits* edits = &m_bench.setup;
+    connect(model, &WhatIfModel::moved, edits, &SetupEdits::slide);
+    connect(model, &WhatIfModel::chosen, edits, [edits](const ScenarioRequest& request) {
+        edits->slide(request, false);
+        edits->commit();
+    });
+    connect(model, &WhatIfModel::adopted, edits, &SetupEdits::adopt);
+    connect(model, &WhatIfModel::baselineChosen, edits, &SetupEdits::setBaseline);
+    connect(edits, &SetupEdits::wasReset, model, &WhatIfModel::resetChart);
 }
 
 void WhatIfTab::openManual(const QString& page) {
@@ -113,39 +97,25 @@ void WhatIfTab::openManual(const QString& page) {
 }
 
 void WhatIfTab::updatePage() {
-    m_bench.setup.undoStack().setActive();
     if (m_bench.tabs->current() != Tab::WhatIf)
         return;
-    const bool isScript = !supports(m_bench.session.scenario(), Capability::Prediction);
+    const bool isScript = !supports(m_bench.setup.scenario(), Capability::Prediction);
     m_scriptAdvice->setVisible(isScript);
-    m_tabs->setVisible(!isScript);
     m_explorer->setVisible(!isScript);
     if (isScript)
-        return m_scriptAdvice->content().setScenario(m_bench.session.scenario());
-    if (const Scenario shared = m_bench.cluster().scenario; shared != m_followed) {
-        m_followed = shared;
-        explore(shared, false);
-    }
-    m_explorer->content().model().undoStack().setActive();
-    m_explorer->content().setPage(ExploreWindow::Page(m_tabs->currentIndex()));
-}
-
-/// The Run tab's own choices give the same curves here as there.
-void WhatIfTab::explore(const Scenario& scenario, bool replaces) {
-    const ScenarioRequest& request = m_bench.setup.request();
-    const bool isChosen = haveSameSettings(m_bench.setup.scenario(), scenario);
-    m_explorer->content().setRequest(
-        isChosen ? request.settled() : request.followedBy(ScenarioRequest(scenario)),
-        isChosen ? m_bench.setup.current().choice : BaselineChoice(), replaces);
+        return m_scriptAdvice->content().setScenario(m_bench.setup.scenario());
+    m_explorer->content().setSetup(m_bench.setup.current());
 }
 
 void WhatIfTab::select(int index) {
-    m_tabs->setCurrentIndex(index);
+    m_explorer->content().setPage(ExploreWindow::Page(index));
+    if (auto* area = qobject_cast<EnlargeArea*>(m_explorer->widget()))
+        area->restore();
     m_bench.tabs->select(Tab::WhatIf);
 }
 
 void WhatIfTab::showExplore() {
-    advise(m_bench.cluster().scenario);
+    select(curvesSubTab);
 }
 
 void WhatIfTab::showLayouts() {
@@ -153,10 +123,8 @@ void WhatIfTab::showLayouts() {
 }
 
 void WhatIfTab::advise(const Scenario& scenario) {
-    m_followed = m_bench.cluster().scenario;
-    if (supports(scenario, Capability::Prediction))
-        explore(scenario, true);
-    select(curvesSubTab);
+    showExplore();
+    m_bench.setup.replace(scenario);
 }
 
 } // namespace ringside

@@ -18,7 +18,6 @@
 #include "views/window/window_settings.h"
 
 #include <QMainWindow>
-#include <QUndoGroup>
 
 #include <functional>
 #include <map>
@@ -59,7 +58,6 @@ struct Workbench {
     Appearance appearance;
     SetupEdits setup; ///< every edit of the set-up goes through it
     RunResults results; ///< of the Run tab
-    QUndoGroup undo; ///< its active stack is that of the current tab
     Preloader preloader;
     MainTabs* const tabs;
     LensPlayer* const player;

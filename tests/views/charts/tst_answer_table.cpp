@@ -1,25 +1,28 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The answer to every ordinary choice, against answers.txt and real_answers.txt.
-// RINGSIDE_WRITE_ANSWERS=1 rewrites these files; read their diff as a student would.
+// RINGSIDE_WRITE_ANSWERS=PATTERN rewrites the lines that match, or all with "."; read their diff
+// as a student would.
 #include "engine/base/error.h"
 #include "engine/base/side_by_side.h"
 #include "engine/catalog/catalog.h"
-#include "engine/prediction/estimator.h"
 #include "engine/scenario/schema/scenario_json.h"
 #include "engine/scenario/transformer/transformer_memory.h"
 #include "tests/support/paths.h"
 #include "tests/support/tier.h"
-#include "views/portable/charts/simulated_result.h"
+#include "views/charts/answer_model.h"
 #include "views/portable/scenario/architecture_options.h"
 #include "views/portable/scenario/choices.h"
 #include "views/portable/scenario/model_list.h"
-#include "views/portable/whatif/conclusion_text.h"
+#include "views/portable/whatif/what_if_question.h"
 #include "views/portable/words/catalog_words.h"
 #include "views/portable/words/number_text.h"
 #include "views/scenario/background_estimates.h"
+#include "views/session/short_simulation.h"
 #include "views/words/window_language.h"
 
+#include <QEventLoop>
 #include <QFile>
+#include <QRegularExpression>
 #include <QTest>
 
 #include <map>
@@ -36,30 +39,22 @@ using Choices = std::vector<std::pair<QString, ScenarioRequest>>;
 
 constexpr const char *noAnswer = "NO ANSWER", *impossibleFactor = "FACTOR WITHOUT FITTING";
 
-CurveEstimator cachedEstimator() {
-    return BackgroundEstimates::instance().estimator([] { return true; });
-}
-
 QString lineOf(const SetupAnswer& answer) {
     const QString tag = answer.baseline ? answer.baselineTag() : QString();
     return answer.headline() + (tag.isEmpty() ? tag : " [" + tag + ']') + " | " + answer.cause;
 }
 
 QString runAnswer(const ComparedSetup& setup) {
-    const std::optional<ModelInput> input = simulationInput(setup.scenario);
-    if (!setup.request.adapted().errors.empty())
-        return "cannot be run";
-    if (!input)
-        return "measured by the run";
-    const auto timeOf = [](const ModelInput& one) {
-        return timeOfEstimate(one.scenario, cachedEstimator()({one}, answerEffort).front());
-    };
-    AnswerFacts facts{
-        setup.scenario, setup.baseline, setup.note, timeOf(*input), {}, simulatedVerdict(*input)};
-    if (const auto other
-        = setup.baseline ? simulationInput(setup.baseline->scenario) : std::nullopt)
-        facts.other = timeOf(*other);
-    const SetupAnswer answer = makeAnswer(facts);
+    std::optional<AnswerModel::Question> question = AnswerModel::questionOf(setup);
+    if (!question)
+        return runErrors(setup.scenario).empty() ? "measured by the run" : "cannot be run";
+    question->hasPrice = false;
+    QEventLoop events;
+    AnswerModel model;
+    model.ask(question);
+    while (model.isPending())
+        events.processEvents(QEventLoop::WaitForMoreEvents);
+    const SetupAnswer& answer = model.answer();
     const bool isImpossible = memoryExcess(setup.scenario)
         || (setup.baseline && memoryExcess(setup.baseline->scenario));
     return answer.lead.isEmpty()        ? noAnswer
@@ -183,18 +178,12 @@ private:
                 lines.push_back({start + " > baseline " + entry.text, [setup, entry] {
                                      return runAnswer(ComparedSetup(setup.request, entry.choice));
                                  }});
-        const WhatIfQuestion question{.request
-            = WhatIfRequest(setup.request.settled(), setup.scenario.cluster.compute.seconds),
+        const WhatIfQuestion question{
+            .request = WhatIfRequest(setup.request, setup.scenario.cluster.compute.seconds),
             .architectures = std::vector<ArchitectureKind>(),
             .baseline = setup.choice};
         for (const auto& [text, changed] : whatIfChoices(question))
-            if (!haveSameSettings(changed.effectiveChoices().adapted().scenario, setup.scenario))
-                lines.push_back({start + " > What if " + text, [question, changed = changed] {
-                                     return lineOf(
-                                         whatIfAnswer(curvesAtCursor(question.after(changed),
-                                                          answerEffort, cachedEstimator()),
-                                             nullptr));
-                                 }});
+            addChoices(start, setup, {{"What if " + text, changed.choices()}});
     }
 };
 
@@ -208,15 +197,22 @@ void checkTable(const std::vector<TableLine>& lines, const char* name, QStringLi
         }
     };
     QFile file(sourcePath("tests/views/charts/") + name);
-    if (qEnvironmentVariableIsSet("RINGSIDE_WRITE_ANSWERS")) {
-        const std::vector<QString> texts = sideBySide(lines.size(), textOf);
+    QVERIFY(file.open(QIODevice::ReadOnly));
+    const QStringList expected = QString::fromUtf8(file.readAll()).trimmed().split('\n');
+    file.close();
+    if (const QString pattern = qEnvironmentVariable("RINGSIDE_WRITE_ANSWERS");
+        !pattern.isEmpty()) {
+        const std::vector<QString> texts = sideBySide(lines.size(), [&](std::size_t index) {
+            const QString old = expected.value(qsizetype(index));
+            const bool stays
+                = old.startsWith(lines[index].choice) && !old.contains(QRegularExpression(pattern));
+            return stays ? old : textOf(index);
+        });
         QVERIFY(file.open(QIODevice::WriteOnly));
         for (const QString& text : texts)
             QVERIFY(file.write(text.toUtf8() + '\n') > 0);
         return;
     }
-    QVERIFY(file.open(QIODevice::ReadOnly));
-    const QStringList expected = QString::fromUtf8(file.readAll()).trimmed().split('\n');
     QCOMPARE(expected.size(), std::ssize(lines));
     for (const QString& text : forbidden << noAnswer << impossibleFactor)
         QCOMPARE(expected.filter(text), QStringList());

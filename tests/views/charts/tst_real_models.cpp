@@ -100,9 +100,8 @@ private slots:
 
     void fixingTheGlobalBatchAlsoFixesTheBaselines() {
         const ScenarioRequest llama = model("Llama 3 8B"), more = llama.withWorkers(128);
-        const WhatIfQuestion weak{.request = WhatIfRequest(more, 0),
-            .baseline = afterChoice(ComparedSetup(llama), more).choice};
-        const ComparedSetup fixed = weak.after(weak.request.withFixedGlobalBatch(true)).compared();
+        const ComparedSetup weak = afterChoice(ComparedSetup(llama), more),
+                            fixed = afterChoice(weak, more.withGlobalBatch(512));
         if (!fixed.baseline)
             QFAIL("the baseline is gone");
         const Scenario& baseline = fixed.baseline->scenario;

@@ -130,8 +130,9 @@ private slots:
         const WhatIfRequest mlp(firstRun());
         const QString servers = conclusionFor({mlp, Slider::Servers});
         QVERIFY2(!servers.contains("faster than Ring"), qPrintable(servers));
-        const QString eager = conclusionFor(
-            WhatIfQuestion{mlp, Slider::Bandwidth}.after(mlp.with(ArchitectureKind::EagerSolo)));
+        const QString eager = conclusionFor({.request = mlp.with(ArchitectureKind::EagerSolo),
+            .axis = Slider::Bandwidth,
+            .baseline = {mlp.choices()}});
         QVERIFY2(eager.contains(" Ring (1.35 s)") && !eager.contains(u'×')
                 && !eager.contains("faster than"),
             qPrintable(eager));
@@ -171,9 +172,10 @@ private slots:
     void aBaselineIsNeverReplacedSilently() {
         const WhatIfRequest tooLong
             = exampleNamed("Does Llama").request.with(Slider::Sequence, 32768);
-        const QString text = conclusionFor(
-            WhatIfQuestion{tooLong, Slider::ZeroStage, WhatIfResult::Throughput}.after(
-                tooLong.withRecomputation(true)));
+        const QString text = conclusionFor({.request = tooLong.withRecomputation(true),
+            .axis = Slider::ZeroStage,
+            .result = WhatIfResult::Throughput,
+            .baseline = {tooLong.choices()}});
         QVERIFY2(text.startsWith("Tight fit") && text.contains("The baseline does not fit"),
             qPrintable(text));
     }

@@ -12,9 +12,10 @@
 #include "views/explore/quantity_slider.h"
 #include "views/explore/what_if_chart.h"
 #include "views/figure/figure_chart.h"
-#include "views/scenario/architecture_box.h"
 #include "views/scenario/forecast.h"
 #include "views/widgets/headline.h"
+#include "views/window/main_window.h"
+#include "views/window/what_if_tab.h"
 
 #include <QChartView>
 #include <QLabel>
@@ -43,15 +44,18 @@ Scenario paperScenario() {
 
 /// The What if tab with the scenario first-run.
 struct ShownPage {
-    Measurements library;
-    ExploreWindow window{library, buildPath("bin/ringside-cli"), {}};
+    QTemporaryDir folder;
+    MainWindow gui{{buildPath("bin/ringside-cli"), {}}, folder.filePath("settings.json")};
+    Measurements& library = gui.bench().measurements;
+    ExploreWindow& window = open();
     WhatIfModel& model = window.model();
     WhatIfChart& chart = window.findChild<CurvesPage*>()->chart();
 
-    ShownPage() {
-        window.setScenario(scenarioFromJson(builtInScenarios().front().text));
-        window.resize(1205, 640);
-        window.show();
+    ExploreWindow& open() {
+        gui.resize(1280, 720);
+        gui.show();
+        gui.tabs().select(Tab::WhatIf);
+        return *gui.findChild<ExploreWindow*>();
     }
     QuantitySlider& slider(Slider which) const {
         return window.findChild<ExploreControls*>()->slider(which);
@@ -140,35 +144,14 @@ private slots:
     /// Twice the samples take twice the time, so that no batch is faster for being stated per
     /// batch.
     void aLargerBatchTakesLonger() {
-        Measurements none;
-        ExploreWindow window(none, QStringLiteral("none"), {});
-        window.setScenario(paperScenario());
-        for (auto* slider : window.findChildren<QuantitySlider*>())
-            if (slider->findChild<QSlider*>()->accessibleName() == QStringLiteral("Batch size")) {
-                auto* text = slider->findChild<QLineEdit*>();
-                text->selectAll();
-                QTest::keyClicks(text, QStringLiteral("200"));
-                QTest::keyClick(text, Qt::Key_Return);
-            }
+        ShownPage page;
+        page.gui.part<WhatIfTab>().advise(paperScenario());
+        const ExploreWindow& window = page.window;
+        auto* text = page.slider(Slider::Batch).findChild<QLineEdit*>();
+        text->selectAll();
+        QTest::keyClicks(text, "200\r");
         QCOMPARE(window.scenario().training.batch, 200);
         QCOMPARE(window.scenario().cluster.compute.seconds, 2 * 0.0698);
-    }
-
-    /// A hierarchical allreduce has two levels, wherever it is chosen.
-    void anArchitectureIsTheSameAsInTheSetup() {
-        Scenario scenario;
-        scenario.cluster.compute = {.kind = ComputeKind::Fixed, .seconds = 0.02};
-        Measurements none;
-        ExploreWindow window(none, QStringLiteral("none"), {});
-        window.setScenario(scenario);
-        auto* kinds = window.findChild<ArchitectureBox*>();
-        for (std::size_t i = 0; i < catalog().size(); ++i) {
-            window.model().reset();
-            kinds->setKind(catalog()[i].kind);
-            emit kinds->activated(kinds->currentIndex());
-            QCOMPARE(window.scenario(),
-                ScenarioRequest(scenario).withArchitecture(catalog()[i].kind).adapted().scenario);
-        }
     }
 
     void theSliderLastTouchedIsTheAxis() {

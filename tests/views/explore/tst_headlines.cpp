@@ -50,7 +50,9 @@ WhatIfQuestion seededQuestion(int seed) {
                 : infoOf(moved).isWhole ? std::ceil(value / reach)
                                         : value / reach,
             infoOf(moved).low, sliderMaximum(moved, own.scenario)));
-    return answerable(question.after(changed));
+    question.baseline = afterChoice(question.compared(), changed.choices()).choice;
+    request = changed;
+    return answerable(question);
 }
 
 /// From the nodes' accounts of a simulated run, without the estimator.

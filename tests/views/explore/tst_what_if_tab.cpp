@@ -27,6 +27,7 @@
 #include "views/session/short_simulation.h"
 #include "views/window/file_opener.h"
 #include "views/window/main_window.h"
+#include "views/window/run_bar.h"
 #include "views/window/run_explanation.h"
 #include "views/window/what_if_tab.h"
 
@@ -64,6 +65,12 @@ class TestWhatIfTab : public QObject {
                 QTest::keyClicks(field, text + '\r');
             }
     }
+    void run() { m_window.findChild<RunBar*>()->findChild<QPushButton*>("run")->click(); }
+    void chooseLayout(int row) const {
+        auto* table = page()->findChild<LayoutsPage*>()->findChild<ResultTableView*>();
+        table->setCurrentRow(row);
+        QTest::keyClick(table, Qt::Key_Return);
+    }
     void ask(const Scenario& scenario) { m_window.part<WhatIfTab>().advise(scenario); }
     EpochEstimate atCursor(std::size_t curve) const {
         return page()
@@ -92,7 +99,7 @@ private slots:
         QVERIFY(m_window.findChild<ResidualsWindow*>()->text().contains("no run"));
     }
 
-    void theQuestionSurvivesAndFollowsUntilItIsEdited() {
+    void theChartSurvivesEditsOnOtherTabs() {
         m_window.tabs().select(Tab::WhatIf);
         type("Latency", "20 ms");
         m_window.tabs().select(Tab::Run);
@@ -102,24 +109,24 @@ private slots:
         m_window.tabs().select(Tab::Run);
         Scenario changed = m_window.session().scenario();
         changed.cluster.workers = 7;
-        m_window.session().setScenario(changed);
+        m_window.bench().setup.edit(changed);
         m_window.tabs().select(Tab::WhatIf);
-        QCOMPARE(page()->scenario().cluster.workers, 4);
+        QCOMPARE(page()->scenario().cluster.workers, 7);
         WhatIfModel& model = page()->model();
         model.setPinned(true);
         model.setResult(WhatIfResult::Throughput);
         const WhatIfQuestion asked = model.question();
         type("Workers", "2");
-        m_window.bench().undo.undo();
+        m_window.bench().setup.undoStack().undo();
         QVERIFY(model.question() == asked);
-        emit page()->findChild<ExploreFooter*>()->adopted();
+        run();
         QTRY_VERIFY(m_window.session().canFinishNow());
         m_window.session().finishNow();
         m_window.tabs().select(Tab::WhatIf);
         QTRY_COMPARE(page()->findChild<ChartPanel*>()->figure().runs.size(), std::size_t(1));
         QVERIFY(model.question() == asked);
         QTRY_COMPARE(m_window.session().state(), SessionState::Idle);
-        m_window.session().setScenario(changed);
+        m_window.bench().setup.edit(changed);
         QVERIFY(model.isPinned() && model.question().axis == Slider::Latency);
         QCOMPARE(page()->scenario().cluster.workers, 7);
         QCOMPARE(page()->scenario().cluster.latencyS, changed.cluster.latencyS);
@@ -170,9 +177,9 @@ private slots:
     }
 
     void keepsLargeValues() {
-        ask(m_window.session().scenario());
+        ask(scenarioFromJson(builtInScenarios().front().text));
         type("Workers", "64");
-        type("Batch size", "4096");
+        type(sliderName(Slider::Batch), "4096");
         type("Gradient size", "260 GB");
         type("Bandwidth", "3200 Gbit/s");
         type("Latency", "0.5 us");
@@ -212,9 +219,7 @@ private slots:
         ask(resNet());
         type("Workers", "16");
         const double step = atCursor(0).stepSeconds;
-        for (QPushButton* button : page()->findChildren<QPushButton*>())
-            if (button->text() == "Run it")
-                button->click();
+        run();
         const Session& session = m_window.session();
         QCOMPARE(m_window.tabs().current(), Tab::Run);
         QTRY_VERIFY(session.state() == SessionState::Idle && session.store().end());
@@ -234,15 +239,17 @@ private slots:
         m_window.part<WhatIfTab>().advise(scenario);
         m_window.part<WhatIfTab>().select(int(ExploreWindow::Page::Layouts));
         const auto* layouts = page()->findChild<LayoutsPage*>();
-        QTRY_VERIFY(layouts->selected());
+        QTRY_VERIFY(layouts->current());
         QCOMPARE(layouts->findChild<QTreeWidget*>()->topLevelItemCount(), 6);
         type("Memory per worker", "150 kB");
         QVERIFY(layouts->pending());
-        QTRY_VERIFY(layouts->selected());
-        const Layout best = *layouts->selected();
+        QTRY_VERIFY(layouts->current());
+        chooseLayout(1);
+        QVERIFY(layouts->current());
+        const Layout best = *layouts->current();
         QVERIFY(best.peakBytes() <= 150e3 && best.grid.replicas < 4);
         const Scenario before = m_window.session().scenario();
-        emit page()->findChild<ExploreFooter*>()->adopted();
+        run();
         QCOMPARE(gridOf(m_window.session().scenario()), best.grid);
         m_window.session().stop();
         QTRY_VERIFY(m_window.session().state() == SessionState::Idle);
@@ -263,16 +270,17 @@ private slots:
         QTRY_COMPARE(m_window.tabs().current(), Tab::WhatIf);
         QTRY_VERIFY(page() && page()->findChild<LayoutsPage*>());
         const auto* layouts = page()->findChild<LayoutsPage*>();
-        QTRY_VERIFY(layouts->selected() && layouts->selected()->mfu);
+        QTRY_VERIFY(layouts->current() && layouts->current()->mfu);
         QVERIFY(layouts->isVisible());
 
-        layouts->findChild<ResultTableView*>()->setCurrentRow(2);
-        const ParallelGrid grid = layouts->selected()->grid;
+        chooseLayout(2);
+        QTRY_VERIFY(!m_window.bench().results.isAnswerPending());
+        const ParallelGrid grid = layouts->current()->grid;
         for (QLineEdit* field : layouts->findChildren<QLineEdit*>())
             if (field->accessibleName() == "Measured step")
                 QTest::keyClicks(field, "2 s\r");
-        QTRY_VERIFY(layouts->selected() && std::abs(layouts->selected()->stepSeconds - 2) < 1e-9);
-        QCOMPARE(layouts->selected()->grid, grid);
+        QTRY_VERIFY(layouts->current() && std::abs(layouts->current()->stepSeconds - 2) < 1e-9);
+        QCOMPARE(layouts->current()->grid, grid);
         for (QPushButton* button : layouts->findChildren<QPushButton*>())
             button->setChecked(button->text() == "Why?");
         const QString worksheet = layouts->findChild<WorksheetView*>()->accessibleDescription();
@@ -280,12 +288,44 @@ private slots:
                 && worksheet.contains("Ringside 2 s."),
             qPrintable(worksheet));
 
-        emit layouts->findChild<QTreeWidget*>()->itemDoubleClicked(nullptr, 0);
+        run();
         const Session& session = m_window.session();
         QTRY_VERIFY(session.state() == SessionState::Idle && session.store().end());
         QCOMPARE(gridOf(session.store().scenario()), grid);
         QVERIFY(std::abs(session.store().now().seconds() / 2 / 2 - 1) < 0.1);
         m_window.session().setScenario(before);
+    }
+
+    void everyLayoutBecomesTheSetupWithItsNumbers() {
+        SetupEdits& edits = m_window.bench().setup;
+        const RunResults& results = m_window.bench().results;
+        chooseExample("Does Llama");
+        edits.choose(edits.request().withArchitecture(ArchitectureKind::Tensor));
+        m_window.part<WhatIfTab>().showLayouts();
+        const auto* layouts = page()->findChild<LayoutsPage*>();
+        const auto* table = layouts->findChild<ResultTableView*>();
+        QTRY_VERIFY(layouts->current());
+        const ComparedSetup start = edits.current();
+        const int own = table->currentRow(), steps = edits.undoStack().index();
+        for (int row = 0; row < table->topLevelItemCount(); ++row) {
+            chooseLayout(row);
+            QVERIFY(layouts->current() && layouts->current()->isLayoutOf(edits.scenario()));
+            QCOMPARE(edits.undoStack().index(), steps + (row != own));
+            QCOMPARE(ScenarioRequest::fromText(edits.request().toText()).adapted().scenario,
+                edits.request().adapted().scenario);
+            QTRY_VERIFY(!results.isAnswerPending());
+            const QTreeWidgetItem* item = table->topLevelItem(row);
+            QCOMPARE(item->text(0), "Current: " + techniqueName(edits.scenario()));
+            const QString number = item->text(results.answer().own.fits ? 6 : 3);
+            QVERIFY2(
+                !number.isEmpty() && results.answer().lead.contains(number), qPrintable(number));
+            edits.undoStack().setIndex(steps);
+            QVERIFY(edits.current() == start);
+        }
+        chooseLayout(1);
+        edits.reset();
+        QCOMPARE(edits.scenario().name, "llama-3-8b");
+        QCOMPARE(edits.scenario().cluster.workers, 64);
     }
 
     void workloadOffersItsTransformer() {
@@ -296,8 +336,8 @@ private slots:
         for (QPushButton* button : layouts->findChildren<QPushButton*>())
             if (button->isVisible() && button->text().contains("MPT-7B"))
                 button->click();
-        QTRY_VERIFY(layouts->selected());
-        QCOMPARE(modelParameters(layouts->selected()->setup.scenario), 6'658'859'008);
+        QTRY_VERIFY(layouts->current());
+        QCOMPARE(modelParameters(layouts->current()->setup.scenario), 6'658'859'008);
 
         const LayoutReport report = layoutReport({page()->scenario()}, {});
         const Figure figure = layoutMemoryFigure(report);
@@ -334,14 +374,16 @@ private slots:
         m_window.part<WhatIfTab>().select(0);
         emit page()->findChild<ChartPanel*>()->compareWanted(
             {ArchitectureKind::Ring, 5.584962500721156});
-        QVERIFY(
-            !supports(compared()[0], Capability::Training) && compared()[1].cluster.workers == 48);
+        QCOMPARE(compared().back().cluster.workers, 48);
+        QCOMPARE(
+            m_window.findChild<ComparePage*>()->comparison().settings().source, RunSource::Timing);
     }
 
     void splitModelsStayValidOnEveryPage() {
         using enum ExploreWindow::Page;
         for (const ArchitectureKind kind : {ArchitectureKind::Pipeline, ArchitectureKind::Tensor}) {
-            m_window.part<WhatIfTab>().advise(adaptedTo(Scenario(), kind));
+            m_window.part<WhatIfTab>().advise(
+                adaptedTo(scenarioFromJson(builtInScenarios().front().text), kind));
             for (const auto shown : {Curves, Layouts})
                 for (const char* workers : {"1", "7", "48", "1024"}) {
                     page()->setPage(shown);
@@ -388,7 +430,7 @@ private slots:
     void pagesFitWithoutNestedTabs() {
         for (int index = 0; index < 2; ++index)
             m_window.part<WhatIfTab>().select(index);
-        QVERIFY(!page()->findChild<QTabBar*>());
+        QCOMPARE(page()->findChildren<QTabBar*>().size(), 1);
         QCOMPARE(page()->minimumSizeHint().expandedTo({1060, 525}), QSize(1060, 525));
     }
 };

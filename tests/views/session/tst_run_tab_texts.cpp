@@ -79,7 +79,7 @@ struct RunTab {
                     && !results.isAnswerPending();
             },
             hangTimeoutMs);
-        bar.showSession(session, true);
+        bar.showRun(results, true);
         return complete;
     }
     QStringList barTexts() const {

@@ -476,12 +476,12 @@ private slots:
             if (sweep->running())
                 told = status->sentence();
         });
-        QVERIFY(status->sentence().startsWith("Ready"));
+        QTRY_VERIFY(status->sentence().startsWith("1.35 s per epoch"));
         sweep->start(
             {.base = window->session().scenario(), .axes = {{"cluster.workers", {"1", "2"}}}});
-        QVERIFY2(told.startsWith("Sweep running"), qPrintable(told));
+        QVERIFY2(told.contains("Sweep running"), qPrintable(told));
         sweep->pause();
-        QTRY_VERIFY(!sweep->running() && status->sentence().startsWith("Ready"));
+        QTRY_VERIFY(!sweep->running() && !status->sentence().contains("Sweep"));
     }
 
     void editingAfterARunShowsTheNewSetUp() {
@@ -495,8 +495,10 @@ private slots:
         other.architecture.kind = ArchitectureKind::Ps;
         window->session().setScenario(other);
         auto* status = window->findChild<StatusStrip*>();
-        QVERIFY2(status->sentence().startsWith("Ready: Parameter server"),
-            qPrintable(status->sentence()));
+        QTRY_VERIFY(status->sentence().contains("per epoch"));
+        QCOMPARE(
+            window->bench().results.answer().own.scenario.architecture.kind, ArchitectureKind::Ps);
+        QCOMPARE(status->findChild<QLabel*>("badge")->text(), "not run yet");
         QVERIFY(!window->findChild<RunBar*>()->findChild<QProgressBar*>()->isVisible());
         auto* charts = window->findChild<ChartColumn*>();
         charts->showChart(ChartKind::Waiting);

@@ -110,6 +110,18 @@ std::optional<ScenarioRequest> keptRival(const ComparedSetup& before, const Comp
                                                                                 : std::nullopt;
 }
 
+/// Fixing or releasing the global batch keeps a baseline with other workers on the setup's curve.
+BaselineChoice withSameScaling(const ComparedSetup& before, const ScenarioRequest& chosen) {
+    BaselineChoice choice = before.choice;
+    if (!before.baseline || chosen.fixedGlobalBatch() == before.request.fixedGlobalBatch())
+        return choice;
+    const Scenario& other = before.baseline->scenario;
+    const int workers = other.cluster.workers;
+    if (haveSameSettings(other, before.request.settled().withWorkers(workers).adapted().scenario))
+        choice.chosen = choice.undone = chosen.settled().withWorkers(workers);
+    return choice;
+}
+
 QString heldRivalName(ArchitectureKind kind) {
     return isEager(kind) || hasServers(kind) ? architectureName(kind)
                                              : capital(architectureShortName(kind));
@@ -190,7 +202,7 @@ bool changesWorkload(const ScenarioRequest& before, const ScenarioRequest& chose
 ComparedSetup afterChoice(const ComparedSetup& before, const ScenarioRequest& chosen) {
     ComparedSetup alone(chosen);
     if (haveSameSettings(alone.scenario, before.scenario))
-        return ComparedSetup(chosen, before.choice);
+        return ComparedSetup(chosen, withSameScaling(before, chosen));
     if (changesWorkload(before.request, chosen))
         return alone;
     const Scenario current = chosen.adapted().scenario;
@@ -203,11 +215,12 @@ ComparedSetup afterChoice(const ComparedSetup& before, const ScenarioRequest& ch
         chosen, {rival ? rival : undone, undone, !undone.has_value(), before.choice.heldRival});
 }
 
-std::optional<ScenarioRequest> withFewestWorkers(const Scenario& own, const WorkerChange& change) {
+std::optional<ScenarioRequest> withFewestWorkers(const ScenarioRequest& request) {
+    const Scenario own = request.adapted().scenario;
     for (int workers = 1;
          workers < own.cluster.workers && supports(own, Capability::Reconfiguration);
          workers *= 2) {
-        ScenarioRequest fewer = change(workers);
+        ScenarioRequest fewer = request.settled().withWorkers(workers);
         if (const std::optional<Scenario> scenario = validScenario(fewer);
             scenario && scenario->cluster.workers == workers && !memoryExcess(*scenario))
             return fewer;
@@ -215,14 +228,11 @@ std::optional<ScenarioRequest> withFewestWorkers(const Scenario& own, const Work
     return std::nullopt;
 }
 
-std::vector<BaselineEntry> baselineEntries(const ComparedSetup& setup, WorkerChange change) {
-    if (!change)
-        change = [&setup](int workers) { return setup.request.settled().withWorkers(workers); };
+std::vector<BaselineEntry> baselineEntries(const ComparedSetup& setup) {
     const BaselineChoice& now = setup.choice;
     std::vector<BaselineEntry> entries;
     QStringList names;
-    for (const auto& request :
-        {now.undone, now.chosen, withFewestWorkers(setup.scenario, change)}) {
+    for (const auto& request : {now.undone, now.chosen, withFewestWorkers(setup.request)}) {
         const std::optional<Baseline> other = baselineOf(request, setup.scenario);
         const QString name = other ? other->name : QString();
         if (!entries.empty() && (!other || std::ranges::count(names, name) > 0))

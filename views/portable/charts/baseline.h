@@ -5,7 +5,6 @@
 
 #include <QString>
 
-#include <functional>
 #include <optional>
 #include <vector>
 
@@ -50,10 +49,8 @@ ComparedSetup afterChoice(const ComparedSetup& before, const ScenarioRequest& ch
 /// Such a change has no baseline, and releases the held rival.
 bool changesWorkload(const ScenarioRequest& before, const ScenarioRequest& chosen);
 
-/// Gives the setup with so many workers.
-using WorkerChange = std::function<ScenarioRequest(int)>;
 /// One worker, or the first power of two that fits into memory; none unless that is fewer.
-std::optional<ScenarioRequest> withFewestWorkers(const Scenario& own, const WorkerChange&);
+std::optional<ScenarioRequest> withFewestWorkers(const ScenarioRequest&);
 
 struct BaselineEntry {
     QString text;
@@ -61,7 +58,7 @@ struct BaselineEntry {
     bool isCurrent = false;
 };
 /// The list in the headline: the last change undone, the fewest workers, and each possible rival.
-std::vector<BaselineEntry> baselineEntries(const ComparedSetup&, WorkerChange = {});
+std::vector<BaselineEntry> baselineEntries(const ComparedSetup&);
 
 /// For the end of "as fast as": "Ring", "with 4 workers".
 QString baselineName(const Scenario& baseline, const Scenario& current);

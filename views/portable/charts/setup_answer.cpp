@@ -9,6 +9,7 @@
 #include "engine/scenario/transformer/transformer_memory.h"
 #include "engine/scenario/workload.h"
 #include "views/portable/scenario/layout_table.h"
+#include "views/portable/whatif/adjusted_setup.h"
 #include "views/portable/whatif/curve_analysis.h"
 #include "views/portable/words/number_text.h"
 #include "views/portable/words/verdict_words.h"
@@ -248,6 +249,15 @@ SetupAnswer makeAnswer(const AnswerFacts& given) {
                 + (answer.baseline->fits ? HeadlineText::tr("The baseline fits.")
                                          : HeadlineText::tr("The baseline does not fit either."));
         answer.cause = answer.cause.trimmed();
+        return answer;
+    }
+    if (quantity == WhatIfResult::EpochTime && exceedsData(own)) {
+        answer.own.value.reset();
+        answer.lead = subject
+            + QCoreApplication::translate(
+                "Conclusion", "No epoch: the global batch of %1 exceeds the data set")
+                  .arg(countText(globalBatch(own)));
+        answer.cause = facts.note;
         return answer;
     }
     if (!facts.own.value) {

@@ -6,6 +6,7 @@
 #include "engine/scenario/schema/words.h"
 #include "engine/scenario/transformer/transformer_validation.h"
 #include "engine/scenario/validation/split_validation.h"
+#include "engine/scenario/worker_limit.h"
 #include "engine/scenario/workload.h"
 #include "views/portable/scenario/editor_words.h"
 
@@ -156,7 +157,7 @@ std::vector<int> offeredWorkers(const ScenarioRequest& request) {
     const int own = scenario.cluster.workers, perNode = scenario.cluster.gpusPerNode.value_or(1);
     if (!supports(scenario, Capability::Reconfiguration))
         return {own};
-    std::set<int> counts{24, 32, own};
+    std::set<int> counts{24, maxListedWorkers, own};
     for (int count = 1; count <= 16; ++count)
         counts.insert(count);
     for (int count = 64; !supports(scenario, Capability::Training) && count <= 1024; count *= 2)

@@ -71,14 +71,9 @@ Scenario asTimingStudy(const Setup& setup) {
     return scenario;
 }
 
-Scenario animatedScenario(const Setup& setup) {
-    Scenario scenario = asTimingStudy(setup);
-    clearPlans(scenario);
-    const bool local = hasLocalSteps(scenario.architecture.kind);
-    scenario.training.steps = local                ? 2 * scenario.architecture.period
-        : supports(scenario, Capability::GpuCosts) ? 2
-                                                   : 5;
-    return scenario;
+bool exceedsData(const Scenario& scenario) {
+    return supports(scenario, Capability::Samples)
+        && stepsPerEpoch(scenario, assumedSampleCount(scenario)) < 1;
 }
 
 AdjustedSetup adjustedSetup(const ScenarioRequest& request, double batchSeconds) {
@@ -96,7 +91,7 @@ AdjustedSetup adjustedSetup(const ScenarioRequest& request, double batchSeconds)
         [](const Adjustment& adjustment) { return adjustment.path == "training.steps"; });
     result.setup = {adaptation.scenario, batchSeconds * adaptation.batchFactor};
     Scenario& scenario = result.setup.scenario;
-    result.exceedsData = stepsPerEpoch(scenario, assumedSampleCount(scenario)) < 1;
+    result.exceedsData = exceedsData(scenario);
     if (result.exceedsData || !supports(scenario, Capability::Training)
         || scenario.cluster.gradientBytes)
         scenario = asTimingStudy(result.setup);

@@ -30,7 +30,7 @@ QStringList adjustmentNotes(const AdjustedSetup&, bool brief);
 
 /// The scenario as a timing study, whose data set is enlarged if it does not hold one global batch.
 Scenario asTimingStudy(const Setup& setup);
-/// A timing study of a few steps.
-Scenario animatedScenario(const Setup& setup);
+/// Whether the data set holds less than one global batch, so that there is no epoch.
+bool exceedsData(const Scenario& scenario);
 
 } // namespace ringside

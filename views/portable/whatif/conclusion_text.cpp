@@ -92,9 +92,6 @@ SetupResult resultOfPoint(const WhatIfPoint& point) {
 SetupAnswer cursorAnswer(const WhatIfCurves& cursor, const WhatIfPoint& own, double target) {
     const WhatIfResult result = cursor.result;
     const Scenario& scenario = own.setup.scenario;
-    if (own.exceedsData && result == WhatIfResult::EpochTime)
-        return {.lead = CurvesNoteText::tr("No epoch: the global batch of %1 exceeds the data set")
-                            .arg(countText(globalBatch(scenario)))};
     if (std::isinf(own.value))
         return {
             .lead = CurvesNoteText::tr("%1 accuracy is not reached with every seed in %n epoch(s)",
@@ -116,13 +113,7 @@ SetupAnswer cursorAnswer(const WhatIfCurves& cursor, const WhatIfPoint& own, dou
         facts.other.isPending = true; // this note replaces the usual one
         facts.note = CurvesNoteText::tr("The baseline does not reach it with every seed.");
     }
-    SetupAnswer answer = makeAnswer(facts);
-    if (result != WhatIfResult::Memory && !own.fits && cursor.axis == Slider::GradientSize)
-        answer.cause
-            += u' ' + CurvesNoteText::tr("The memory for other gradient sizes is unknown.");
-    if (answer.factor && cursor.baseline)
-        answer.cause += comparisonRemarks(cursor, own, *cursor.baseline);
-    return answer;
+    return makeAnswer(facts);
 }
 
 bool isSpeed(WhatIfResult result) {
@@ -180,9 +171,21 @@ SetupAnswer whatIfAnswer(const WhatIfCurves& cursor, const WhatIfCurves* curves,
         return {.lead = CurvesNoteText::tr("These settings are not valid together.")};
     if (cursor.isPending)
         return {.lead = CurvesNoteText::tr("Simulating …")};
+    return withFindings(
+        cursorAnswer(cursor, cursor.curves[0].points.begin()->second, target), cursor, curves);
+}
+
+SetupAnswer withFindings(
+    SetupAnswer answer, const WhatIfCurves& cursor, const WhatIfCurves* curves) {
+    if (cursor.curves[0].points.empty())
+        return answer;
     const auto& [x, own] = *cursor.curves[0].points.begin();
-    SetupAnswer answer = cursorAnswer(cursor, own, target);
     const Slider axis = cursor.axis;
+    if (cursor.result != WhatIfResult::Memory && !own.fits && axis == Slider::GradientSize)
+        answer.cause
+            += u' ' + CurvesNoteText::tr("The memory for other gradient sizes is unknown.");
+    if (answer.factor && cursor.baseline)
+        answer.cause += comparisonRemarks(cursor, own, *cursor.baseline);
     if (x != sliderValue(axis, cursor.own))
         answer.cause
             = CurvesNoteText::tr("For the nearest trained value: %1.").arg(sliderPhrase(axis, x))

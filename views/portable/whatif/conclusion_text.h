@@ -10,6 +10,8 @@ namespace ringside {
 /// The answer at the cursor. Its cause has what the comparison needs, and the nearest finding.
 /// `curves` is null or pending until they are complete. `target` is that of a time to target.
 SetupAnswer whatIfAnswer(const WhatIfCurves& cursor, const WhatIfCurves* curves, double target = 0);
+/// Adds those two to an answer about the same setup.
+SetupAnswer withFindings(SetupAnswer, const WhatIfCurves& cursor, const WhatIfCurves* curves);
 QString findingText(const WhatIfCurves&, const Finding&);
 /// The curve's name, with an asterisk if a shorter time need not mean faster learning.
 QString markedName(const WhatIfCurves&, const Curve&);

@@ -40,7 +40,7 @@ WhatIfQuestion againstSetup(const WhatIfRequest& request, Slider axis, WhatIfRes
         .result = result,
         .architectures = Kinds{},
         .secondNetwork = secondNetwork,
-        .baseline = {.chosen = baseline.effectiveChoices()}};
+        .baseline = {.chosen = baseline.choices()}};
 }
 
 } // namespace

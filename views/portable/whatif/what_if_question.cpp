@@ -37,50 +37,13 @@ bool affects(Slider slider, WhatIfResult result) {
     return slider != GradientSize || result != WhatIfResult::TimeToTarget; // it is not trained
 }
 
-WorkerChange workerChange(const WhatIfRequest& request) {
-    return [&request](
-               int workers) { return request.with(Slider::Workers, workers).effectiveChoices(); };
-}
-
 } // namespace
-
-std::vector<BaselineEntry> WhatIfQuestion::baselines() const {
-    return baselineEntries(compared(), workerChange(request));
-}
 
 WhatIfQuestion WhatIfQuestion::againstFewestWorkers() const {
     WhatIfQuestion question = *this;
-    if (const auto fewest
-        = withFewestWorkers(request.effectiveChoices().adapted().scenario, workerChange(request)))
+    if (const auto fewest = withFewestWorkers(request.choices()))
         question.baseline.chosen = fewest;
     return question;
-}
-
-WhatIfQuestion WhatIfQuestion::after(const WhatIfRequest& changed) const {
-    WhatIfQuestion next = *this;
-    next.request = changed;
-    next.baseline = afterChoice(compared(), changed.effectiveChoices()).choice;
-    const int workers = changed.choices().scenario().cluster.workers;
-    if (workers != request.choices().scenario().cluster.workers
-        && haveSameSettings(changed.choices().adapted().scenario,
-            request.with(Slider::Workers, workers).choices().adapted().scenario)
-        && !changesWorkload(request.choices(), changed.choices())) {
-        if (changed.fixedGlobalBatch() > 0)
-            next.baseline.chosen = next.baseline.undone = request.effectiveChoices();
-        return next.againstFewestWorkers();
-    }
-    const bool changesScaling
-        = (changed.fixedGlobalBatch() > 0) != (request.fixedGlobalBatch() > 0);
-    if (!changesScaling)
-        return next;
-    if (*this == againstFewestWorkers())
-        return next.againstFewestWorkers();
-    if (const std::optional<Baseline> other = compared().baseline) { // it stays on the curve
-        const int count = other->scenario.cluster.workers;
-        if (haveSameSettings(other->scenario, workerChange(request)(count).adapted().scenario))
-            next.baseline.chosen = next.baseline.undone = workerChange(changed)(count);
-    }
-    return next;
 }
 
 std::vector<Rival> rivalsOf(const WhatIfQuestion& question, const Scenario& own) {

@@ -36,11 +36,7 @@ struct WhatIfQuestion {
     bool isPinned = false; ///< other sliders then leave the axis alone
     BaselineChoice baseline;
 
-    ComparedSetup compared() const { return ComparedSetup(request.effectiveChoices(), baseline); }
-    std::vector<BaselineEntry> baselines() const;
-    /// With the baseline that this change gives. More or fewer workers are compared with the
-    /// fewest.
-    WhatIfQuestion after(const WhatIfRequest& changed) const;
+    ComparedSetup compared() const { return ComparedSetup(request.choices(), baseline); }
     /// For a question that has no last change.
     WhatIfQuestion againstFewestWorkers() const;
     bool operator==(const WhatIfQuestion&) const = default;

@@ -15,7 +15,6 @@
 
 #include <algorithm>
 #include <cmath>
-#include <numeric>
 
 namespace ringside {
 
@@ -30,8 +29,7 @@ WhatIfRequest::WhatIfRequest(const ScenarioRequest& choices, double batchSeconds
     , m_batchSeconds(batchSeconds / choices.adapted().batchFactor) { }
 
 AdjustedSetup WhatIfRequest::adjusted() const {
-    return m_globalBatch > 0 ? withFixedGlobalBatch(false).adjusted()
-                             : adjustedSetup(m_choices, m_batchSeconds);
+    return adjustedSetup(m_choices, m_batchSeconds);
 }
 
 AdjustedSetup WhatIfRequest::adjusted(const ScenarioRequest& other) const {
@@ -42,40 +40,29 @@ AdjustedSetup WhatIfRequest::adjusted(const ScenarioRequest& other) const {
 }
 
 bool WhatIfRequest::operator==(const WhatIfRequest& other) const {
-    return m_batchSeconds == other.m_batchSeconds && m_globalBatch == other.m_globalBatch
+    constexpr double rounding = 1e-6;
+    return std::abs(m_batchSeconds - other.m_batchSeconds) <= rounding * m_batchSeconds
         && m_choices == other.m_choices;
 }
 
-WhatIfRequest WhatIfRequest::with(ArchitectureKind kind) const {
+WhatIfRequest WhatIfRequest::withChoices(ScenarioRequest choices) const {
     WhatIfRequest next = *this;
-    next.m_choices = m_choices.withArchitecture(kind);
+    next.m_choices = std::move(choices);
     return next;
+}
+
+WhatIfRequest WhatIfRequest::with(ArchitectureKind kind) const {
+    return withChoices(m_choices.withArchitecture(kind));
 }
 
 WhatIfRequest WhatIfRequest::under(ArchitectureKind kind) const {
-    WhatIfRequest next = *this;
-    next.m_choices = m_choices.under(kind);
-    return next;
-}
-
-WhatIfRequest WhatIfRequest::withModel(const ScenarioRequest& chosen) const {
-    WhatIfRequest next = *this;
-    next.m_choices = chosen;
-    if (chosen.origin() != m_choices.origin()) {
-        const Adaptation adapted = chosen.adapted();
-        next.m_globalBatch = 0;
-        next.m_batchSeconds = ComputeTimes(adapted.scenario, m_start.measuredSeconds).meanSeconds()
-            / adapted.batchFactor;
-    }
-    return next;
+    return withChoices(m_choices.under(kind));
 }
 
 WhatIfRequest WhatIfRequest::withEdit(const std::function<void(Scenario&)>& edit) const {
     const Scenario& before = m_choices.scenario();
     Scenario scenario = before;
     edit(scenario);
-    if (scenario.model.transformer != before.model.transformer) // it brings its own layout
-        return withModel(m_choices.followedBy(ScenarioRequest(scenario)));
     WhatIfRequest next = *this;
     if (const ComputeSettings& compute = scenario.cluster.compute;
         compute != before.cluster.compute)
@@ -118,38 +105,17 @@ WhatIfRequest WhatIfRequest::withStalenessBound(bool on) const {
 
 WhatIfRequest WhatIfRequest::withFixedGlobalBatch(bool on) const {
     WhatIfRequest next = *this;
-    const Scenario grown = m_choices.adapted().scenario;
-    if (m_globalBatch > 0 && m_globalBatch != globalBatch(grown)) {
-        Scenario scenario = m_choices.scenario();
-        const double share
-            = static_cast<double>(m_globalBatch) / static_cast<double>(globalBatch(grown));
-        TrainingSettings& training = scenario.training;
-        const int sharing = m_choices.workersSharingBatch();
-        const int samples = std::max(1,
-            static_cast<int>(
-                std::lround(share * training.batch * training.accumulationSteps / sharing)));
-        // Accumulation gives way first, so that a batch needs no more memory than before.
-        const bool accumulates = training.accumulationSteps > 1
-            || (supports(scenario, Capability::GpuCosts)
-                && !splitsModel(scenario.architecture.kind));
-        const int batch = accumulates ? std::gcd(samples, training.batch) : samples;
-        if (supports(scenario, Capability::GpuCosts)
-            && hasFeature(scenario.architecture.kind, HasStages))
-            scenario.architecture.microbatches
-                = batch / std::gcd(batch, microbatchSizeOf(scenario));
-        next.setBatch(scenario, batch);
-        training.accumulationSteps = samples / batch;
-        next.m_choices = m_choices.withValues(scenario, {});
-    }
-    next.m_globalBatch = on ? globalBatch(next.m_choices.adapted().scenario) : 0;
+    next.m_choices = m_choices.withGlobalBatch(on ? globalBatch(m_choices.adapted().scenario) : 0);
+    next.m_batchSeconds *= static_cast<double>(next.m_choices.scenario().training.batch)
+        / m_choices.scenario().training.batch;
     return next;
 }
 
 std::vector<double> WhatIfRequest::stops(Slider slider, const Scenario& own) const {
     std::vector<double> usual = sliderStops(slider, own), divisors;
-    const bool divides = slider == Slider::Workers && m_globalBatch > 0;
+    const bool divides = slider == Slider::Workers && fixedGlobalBatch() > 0;
     for (int workers = 1; divides && workers <= infoOf(slider).high; ++workers)
-        if (m_globalBatch % workers == 0
+        if (fixedGlobalBatch() % workers == 0
             && (usual.empty() || std::ranges::count(usual, workers) > 0))
             divisors.push_back(workers);
     std::vector<double> stops = divisors.empty() ? usual : divisors;
@@ -161,7 +127,9 @@ std::vector<double> WhatIfRequest::stops(Slider slider, const Scenario& own) con
 }
 
 WhatIfRequest WhatIfRequest::with(Slider slider, double value) const {
-    if (m_globalBatch > 0 && (slider == Slider::Batch || slider == Slider::ComputeTime))
+    if (fixedGlobalBatch() > 0
+        && (slider == Slider::Batch || slider == Slider::ComputeTime
+            || slider == Slider::Microbatches))
         return withFixedGlobalBatch(false).with(slider, value).withFixedGlobalBatch(true);
     WhatIfRequest next = *this;
     Scenario scenario = m_choices.scenario();

@@ -19,17 +19,14 @@ public:
     AdjustedSetup adjusted() const;
     /// Another setup on the same computer, such as the baseline.
     AdjustedSetup adjusted(const ScenarioRequest& other) const;
-    const Setup& start() const { return m_start; }
     const ScenarioRequest& choices() const { return m_choices; }
-    /// The same with the batch that a fixed global batch leaves to each worker.
-    ScenarioRequest effectiveChoices() const { return withFixedGlobalBatch(false).m_choices; }
 
     WhatIfRequest with(Slider, double value) const;
     WhatIfRequest with(ArchitectureKind) const;
     /// See ScenarioRequest::under().
     WhatIfRequest under(ArchitectureKind) const;
-    /// Another model, which may bring its own cluster and compute time.
-    WhatIfRequest withModel(const ScenarioRequest& chosen) const;
+    /// Other choices with the same batch and compute time.
+    WhatIfRequest withChoices(ScenarioRequest) const;
     /// For presets and switches.
     WhatIfRequest withEdit(const std::function<void(Scenario&)>& edit) const;
     WhatIfRequest withGradientBits(int bits) const;
@@ -42,7 +39,7 @@ public:
     /// Strong scaling: from now on, the batch per worker follows the number of workers.
     WhatIfRequest withFixedGlobalBatch(bool on) const;
     /// 0 if it grows with the workers.
-    std::int64_t fixedGlobalBatch() const { return m_globalBatch; }
+    std::int64_t fixedGlobalBatch() const { return m_choices.fixedGlobalBatch(); }
     /// sliderStops(), but only the workers that divide a fixed global batch or a
     /// transformer's replicas. `own` is as adjusted.
     std::vector<double> stops(Slider, const Scenario& own) const;
@@ -58,7 +55,6 @@ private:
 
     Setup m_start;
     ScenarioRequest m_choices;
-    std::int64_t m_globalBatch = 0;
     double m_batchSeconds; ///< for the batch of m_choices.scenario()
 };
 
