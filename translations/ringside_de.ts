@@ -6846,16 +6846,8 @@
         <translation>Vorlage</translation>
     </message>
     <message>
-        <source>Architecture</source>
-        <translation>Architektur</translation>
-    </message>
-    <message>
         <source>Network</source>
         <translation>Netz</translation>
-    </message>
-    <message>
-        <source>Stragglers</source>
-        <translation>Straggler</translation>
     </message>
     <message>
         <source>There is no lesson named %1.</source>
@@ -7074,10 +7066,6 @@
         <translation>GPU</translation>
     </message>
     <message>
-        <source>Sequence length</source>
-        <translation>Sequenzlänge</translation>
-    </message>
-    <message>
         <source>%1 has no effect. %2</source>
         <translation>%1 hat keine Wirkung. %2</translation>
     </message>
@@ -7104,10 +7092,6 @@
     <message>
         <source>1-bit compression</source>
         <translation>1-Bit-Kompression</translation>
-    </message>
-    <message>
-        <source>Compression</source>
-        <translation>Kompression</translation>
     </message>
     <message>
         <source>%1 tokens</source>
@@ -9833,6 +9817,34 @@
         <source>Worker</source>
         <translation>Worker</translation>
     </message>
+    <message>
+        <source>÷ workers</source>
+        <translation>÷ Worker</translation>
+    </message>
+    <message>
+        <source>Enter a value such as %1.</source>
+        <translation>Geben Sie einen Wert wie %1 ein.</translation>
+    </message>
+    <message>
+        <source>Batch per replica</source>
+        <translation>Batch pro Replikat</translation>
+    </message>
+    <message>
+        <source>Local bandwidth</source>
+        <translation>Lokale Bandbreite</translation>
+    </message>
+    <message>
+        <source>Local latency</source>
+        <translation>Lokale Latenz</translation>
+    </message>
+    <message>
+        <source>Bandwidth between nodes</source>
+        <translation>Bandbreite zwischen Knoten</translation>
+    </message>
+    <message>
+        <source>Latency between nodes</source>
+        <translation>Latenz zwischen Knoten</translation>
+    </message>
 </context>
 <context>
     <name>SettingPhrases</name>
@@ -10130,10 +10142,6 @@
         <translation>Python-Code</translation>
     </message>
     <message>
-        <source>Compute time</source>
-        <translation>Rechenzeit</translation>
-    </message>
-    <message>
         <source>Adjusted: %1. %2</source>
         <translation>Angepasst: %1. %2</translation>
     </message>
@@ -10236,116 +10244,44 @@
 <context>
     <name>Slider</name>
     <message>
-        <source>Workers</source>
-        <translation>Worker</translation>
-    </message>
-    <message>
-        <source>Servers</source>
-        <translation>Server</translation>
-    </message>
-    <message>
-        <source>Quorum</source>
-        <translation>Quorum</translation>
-    </message>
-    <message>
         <source>a quorum of %1</source>
         <translation>Quorum %1</translation>
-    </message>
-    <message>
-        <source>Period</source>
-        <translation>Periode</translation>
     </message>
     <message>
         <source>a period of %1</source>
         <translation>Periode %1</translation>
     </message>
     <message>
-        <source>Micro-batches</source>
-        <translation>Mikro-Batches</translation>
-    </message>
-    <message>
-        <source>ZeRO stage</source>
-        <translation>ZeRO-Stufe</translation>
-    </message>
-    <message>
         <source>ZeRO stage %1</source>
         <translation>ZeRO-Stufe %1</translation>
-    </message>
-    <message>
-        <source>Kept fraction</source>
-        <translation>Behaltener Anteil</translation>
-    </message>
-    <message>
-        <source>a kept fraction of %1</source>
-        <translation>Anteil %1</translation>
-    </message>
-    <message>
-        <source>Learning rate</source>
-        <translation>Lernrate</translation>
     </message>
     <message>
         <source>a learning rate of %1</source>
         <translation>Lernrate %1</translation>
     </message>
     <message>
-        <source>GPUs per node</source>
-        <translation>GPUs pro Knoten</translation>
-    </message>
-    <message>
-        <source>Local bandwidth</source>
-        <translation>Lokale Bandbreite</translation>
-    </message>
-    <message>
         <source>a local bandwidth of %1</source>
         <translation>lokaler Bandbreite %1</translation>
-    </message>
-    <message>
-        <source>Bandwidth</source>
-        <translation>Bandbreite</translation>
-    </message>
-    <message>
-        <source>Latency</source>
-        <translation>Latenz</translation>
     </message>
     <message>
         <source>a latency of %1</source>
         <translation>Latenz %1</translation>
     </message>
     <message>
-        <source>Straggler</source>
-        <translation>Straggler</translation>
-    </message>
-    <message>
         <source>a slowdown of %1</source>
         <translation>Verlangsamung %1</translation>
-    </message>
-    <message>
-        <source>Batch size</source>
-        <translation>Batchgröße</translation>
     </message>
     <message>
         <source>batch size %1</source>
         <translation>Batchgröße %1</translation>
     </message>
     <message>
-        <source>Sequence length</source>
-        <translation>Sequenzlänge</translation>
-    </message>
-    <message>
         <source>a sequence length of %1</source>
         <translation>Sequenzlänge %1</translation>
     </message>
     <message>
-        <source>Gradient size</source>
-        <translation>Gradientengröße</translation>
-    </message>
-    <message>
         <source>a gradient of %1</source>
         <translation>Gradientengröße %1</translation>
-    </message>
-    <message>
-        <source>Compute time</source>
-        <translation>Rechenzeit</translation>
     </message>
     <message>
         <source>a compute time of %1</source>
@@ -10373,10 +10309,6 @@
         </translation>
     </message>
     <message>
-        <source>Staleness bound</source>
-        <translation>Staleness-Schranke</translation>
-    </message>
-    <message>
         <source>a staleness bound of %1</source>
         <translation>Staleness-Schranke %1</translation>
     </message>
@@ -10387,6 +10319,10 @@
     <message>
         <source>In addition: %1</source>
         <translation>Zusätzlich: %1</translation>
+    </message>
+    <message>
+        <source>a top-k fraction of %1</source>
+        <translation>Top-k-Anteil %1</translation>
     </message>
 </context>
 <context>
@@ -14807,6 +14743,345 @@ Kein einzelner Worker war Letzter.</translation>
     </message>
 </context>
 <context>
+    <name>Validation</name>
+    <message>
+        <source>conflicts with the setting “%1”</source>
+        <translation>passt nicht zur Einstellung „%1“</translation>
+    </message>
+    <message>
+        <source>needs the setting “%1”</source>
+        <translation>braucht die Einstellung „%1“</translation>
+    </message>
+    <message>
+        <source>this value is not possible with the architecture “%1”</source>
+        <translation>Dieser Wert ist mit der Architektur „%1“ nicht möglich</translation>
+    </message>
+    <message>
+        <source>this value is not possible with a transformer</source>
+        <translation>Dieser Wert ist mit einem Transformer nicht möglich</translation>
+    </message>
+    <message>
+        <source>this value is not possible with this Python code</source>
+        <translation>Dieser Wert ist mit diesem Python-Code nicht möglich</translation>
+    </message>
+    <message>
+        <source>the first layer must have size %1 for this dataset</source>
+        <translation>Die erste Schicht muss für diesen Datensatz die Größe %1 haben</translation>
+    </message>
+    <message>
+        <source>the last layer must have size %1 for this dataset</source>
+        <translation>Die letzte Schicht muss für diesen Datensatz die Größe %1 haben</translation>
+    </message>
+    <message>
+        <source>The global batch (batch × replicas × accumulation) is %1 samples, but the dataset has only %2</source>
+        <translation>Der globale Batch (Batch × Replikate × Akkumulation) umfasst %1 Samples, der Datensatz aber nur %2</translation>
+    </message>
+    <message>
+        <source>the last layer must have a size from %1 to %2 for this dataset</source>
+        <translation>Die letzte Schicht muss für diesen Datensatz eine Größe von %1 bis %2 haben</translation>
+    </message>
+    <message>
+        <source>must be from %1 to %2</source>
+        <translation>muss zwischen %1 und %2 liegen</translation>
+    </message>
+    <message>
+        <source>must be above %1 and at most %2</source>
+        <translation>muss größer als %1 und höchstens %2 sein</translation>
+    </message>
+    <message>
+        <source>must be at least %1 and below %2</source>
+        <translation>muss mindestens %1 und kleiner als %2 sein</translation>
+    </message>
+    <message>
+        <source>must be at most %1 bytes long</source>
+        <translation>darf höchstens %1 Bytes lang sein</translation>
+    </message>
+    <message>
+        <source>must be one line without control characters</source>
+        <translation>muss eine Zeile ohne Steuerzeichen sein</translation>
+    </message>
+    <message>
+        <source>must not contain a zero byte</source>
+        <translation>darf kein Nullbyte enthalten</translation>
+    </message>
+    <message>
+        <source>must be 16 or 32</source>
+        <translation>muss 16 oder 32 sein</translation>
+    </message>
+    <message>
+        <source>must have at least one row</source>
+        <translation>braucht mindestens eine Zeile</translation>
+    </message>
+    <message>
+        <source>must hold at least one time in seconds</source>
+        <translation>braucht mindestens eine Zeit in Sekunden</translation>
+    </message>
+    <message>
+        <source>sort the rows by size and list each size once</source>
+        <translation>Sortieren Sie die Zeilen nach Größe und nennen Sie jede Größe nur einmal</translation>
+    </message>
+    <message>
+        <source>the fractions must add up to 1, not %1</source>
+        <translation>Die Anteile müssen zusammen 1 ergeben, nicht %1</translation>
+    </message>
+    <message>
+        <source>each name may appear only once</source>
+        <translation>Jeder Name darf nur einmal vorkommen</translation>
+    </message>
+    <message>
+        <source>must not be below the shortest time</source>
+        <translation>darf nicht unter der kürzesten Zeit liegen</translation>
+    </message>
+    <message>
+        <source>the lower limit must not exceed the upper limit</source>
+        <translation>Die Untergrenze darf nicht über der Obergrenze liegen</translation>
+    </message>
+    <message>
+        <source>must have one entry for each of the %1 workers</source>
+        <translation>braucht einen Eintrag für jeden der %1 Worker</translation>
+    </message>
+    <message>
+        <source>must name one of the workers 0 to %1</source>
+        <translation>muss einen der Worker 0 bis %1 nennen</translation>
+    </message>
+    <message>
+        <source>must be at most the number of workers, %1</source>
+        <translation>darf die Zahl der Worker (%1) nicht überschreiten</translation>
+    </message>
+    <message>
+        <source>must name one of the nodes %1 to %2</source>
+        <translation>muss einen der Knoten %1 bis %2 nennen</translation>
+    </message>
+    <message>
+        <source>give each machine a name, such as pc1</source>
+        <translation>Geben Sie jedem Rechner einen Namen, etwa pc1</translation>
+    </message>
+    <message>
+        <source>cannot be combined with a transformer or with measured allreduce times</source>
+        <translation>ist mit einem Transformer oder gemessenen Allreduce-Zeiten nicht möglich</translation>
+    </message>
+    <message>
+        <source>must fill whole nodes of %1 GPUs, as %2 or %3 do</source>
+        <translation>muss ganze Knoten mit %1 GPUs füllen, etwa %2 oder %3</translation>
+    </message>
+    <message>
+        <source>%1 workers cannot be split evenly into %2 racks</source>
+        <translation>%1 Worker lassen sich nicht gleichmäßig auf %2 Racks verteilen</translation>
+    </message>
+    <message>
+        <source>must be on for a simulation</source>
+        <translation>muss für eine Simulation eingeschaltet sein</translation>
+    </message>
+    <message>
+        <source>a simulation cannot measure compute times</source>
+        <translation>Eine Simulation kann keine Rechenzeiten messen</translation>
+    </message>
+    <message>
+        <source>the run could last %1 days of cluster time, but the limit is %2</source>
+        <translation>Der Lauf könnte %1 Tage Clusterzeit dauern, möglich sind aber nur %2</translation>
+    </message>
+    <message>
+        <source>is too slow: the script would outlast the range of cluster time</source>
+        <translation>ist zu langsam: Das Skript würde den Bereich der Clusterzeit überschreiten</translation>
+    </message>
+    <message>
+        <source>the run needs %1 %2 of memory, but only %3 %4 is available</source>
+        <translation>Der Lauf braucht %1 %2 Speicher, verfügbar sind aber nur %3 %4</translation>
+    </message>
+    <message>
+        <source>must not exceed the model&apos;s %1 tensors, because each server holds whole tensors</source>
+        <translation>darf die %1 Tensoren des Modells nicht überschreiten, weil jeder Server ganze Tensoren hält</translation>
+    </message>
+    <message>
+        <source>needs ZeRO stage 3</source>
+        <translation>braucht ZeRO-Stufe 3</translation>
+    </message>
+    <message>
+        <source>each unit must contain at least one layer</source>
+        <translation>Jede Einheit muss mindestens eine Schicht enthalten</translation>
+    </message>
+    <message>
+        <source>%1 workers cannot be split evenly into %2 replicas</source>
+        <translation>%1 Worker lassen sich nicht gleichmäßig auf %2 Replikate verteilen</translation>
+    </message>
+    <message>
+        <source>the %1 workers of a replica cannot be split evenly into stages of %2 tensor ranks</source>
+        <translation>Die %1 Worker eines Replikats lassen sich nicht in Stufen mit je %2 Tensor-Rängen teilen</translation>
+    </message>
+    <message>
+        <source>%1 heads cannot be split evenly among %2 tensor ranks</source>
+        <translation>%1 Köpfe lassen sich nicht gleichmäßig auf %2 Tensor-Ränge verteilen</translation>
+    </message>
+    <message>
+        <source>%1 hidden units cannot be split among %2 tensor ranks</source>
+        <translation>%1 verdeckte Neuronen lassen sich nicht auf %2 Tensor-Ränge verteilen</translation>
+    </message>
+    <message>
+        <source>tensor parallelism needs an even number of layers</source>
+        <translation>Tensor-Parallelität braucht eine gerade Zahl von Schichten</translation>
+    </message>
+    <message>
+        <source>interleaving needs at least 2 stages</source>
+        <translation>Verschränken braucht mindestens 2 Stufen</translation>
+    </message>
+    <message>
+        <source>the stages need at least %1 layers, but the model has %2</source>
+        <translation>Die Stufen brauchen mindestens %1 Schichten, das Modell hat aber %2</translation>
+    </message>
+    <message>
+        <source>the stages need %1 layers, but an MLP has at most %2</source>
+        <translation>Die Stufen brauchen %1 Schichten, ein MLP hat aber höchstens %2</translation>
+    </message>
+    <message>
+        <source>must have one entry for each of the model&apos;s %1 layers</source>
+        <translation>braucht einen Eintrag für jede der %1 Schichten des Modells</translation>
+    </message>
+    <message>
+        <source>must have one entry for each of the %1 stages</source>
+        <translation>braucht einen Eintrag für jede der %1 Stufen</translation>
+    </message>
+    <message>
+        <source>must add up to the model&apos;s %1 layers</source>
+        <translation>muss zusammen die %1 Schichten des Modells ergeben</translation>
+    </message>
+    <message>
+        <source>must give every stage of an MLP at least 1 layer</source>
+        <translation>muss jeder Stufe eines MLP mindestens 1 Schicht geben</translation>
+    </message>
+    <message>
+        <source>a batch of %1 samples cannot be split evenly into %2 micro-batches</source>
+        <translation>Ein Batch von %1 Samples lässt sich nicht gleichmäßig in %2 Mikro-Batches teilen</translation>
+    </message>
+    <message>
+        <source>must be a multiple of the %1 stages for the interleaved schedule</source>
+        <translation>muss beim verschränkten Schedule ein Vielfaches der %1 Stufen sein</translation>
+    </message>
+    <message>
+        <source>a model can be split only if its layers are known, not just its size</source>
+        <translation>Ein Modell lässt sich nur aufteilen, wenn neben der Größe auch die Schichten bekannt sind</translation>
+    </message>
+    <message>
+        <source>a pipeline accumulates gradients over its micro-batches instead</source>
+        <translation>Eine Pipeline akkumuliert die Gradienten stattdessen über ihre Mikro-Batches</translation>
+    </message>
+    <message>
+        <source>No layout of %1 workers has a global batch of %2</source>
+        <translation>Kein Layout mit %1 Workern hat einen globalen Batch von %2</translation>
+    </message>
+    <message>
+        <source>must be at least %1 for the weights and gradients of this precision</source>
+        <translation>muss für Gewichte und Gradienten in diesem Zahlenformat mindestens %1 sein</translation>
+    </message>
+    <message>
+        <source>must divide the hidden size %1</source>
+        <translation>muss die Modellbreite %1 teilen</translation>
+    </message>
+    <message>
+        <source>must divide the %1 attention heads</source>
+        <translation>muss die Zahl der Attention-Köpfe (%1) teilen</translation>
+    </message>
+    <message>
+        <source>a transformer needs a GPU and its memory size</source>
+        <translation>Ein Transformer braucht eine GPU und deren Speichergröße</translation>
+    </message>
+    <message>
+        <source>must be at most 50 % with fp32</source>
+        <translation>darf mit fp32 höchstens 50 % sein</translation>
+    </message>
+    <message>
+        <source>a transformer needs ring allreduce, sharding, pipeline or tensor parallelism</source>
+        <translation>Ein Transformer braucht Ring-Allreduce, Sharding, Pipeline- oder Tensor-Parallelität</translation>
+    </message>
+    <message>
+        <source>an MLP has no attention scores to recompute selectively</source>
+        <translation>Ein MLP hat keine Attention-Werte, die sich selektiv neu berechnen ließen</translation>
+    </message>
+    <message>
+        <source>needs a transformer, or pipeline or tensor parallelism</source>
+        <translation>braucht einen Transformer oder Pipeline- oder Tensor-Parallelität</translation>
+    </message>
+    <message>
+        <source>must list 2 to 32 layers, starting with the input layer</source>
+        <translation>muss 2 bis 32 Schichten nennen, beginnend mit der Eingabeschicht</translation>
+    </message>
+    <message>
+        <source>the model can have at most %1 parameters</source>
+        <translation>Das Modell darf höchstens %1 Parameter haben</translation>
+    </message>
+    <message>
+        <source>the model needs at least one parameter per worker and server</source>
+        <translation>Das Modell braucht mindestens einen Parameter pro Worker und Server</translation>
+    </message>
+    <message>
+        <source>the first layer can have at most %1 inputs for this dataset</source>
+        <translation>Die erste Schicht darf für diesen Datensatz höchstens %1 Eingänge haben</translation>
+    </message>
+    <message>
+        <source>a regression needs the mean squared error</source>
+        <translation>Eine Regression braucht den mittleren quadratischen Fehler</translation>
+    </message>
+    <message>
+        <source>a regression dataset has no classes to partition by</source>
+        <translation>Ein Regressionsdatensatz hat keine Klassen, nach denen er sich aufteilen ließe</translation>
+    </message>
+    <message>
+        <source>must name the folder that holds the four IDX files</source>
+        <translation>muss den Ordner mit den vier IDX-Dateien nennen</translation>
+    </message>
+    <message>
+        <source>must name the CSV file</source>
+        <translation>muss die CSV-Datei nennen</translation>
+    </message>
+    <message>
+        <source>must be one character, &quot;tab&quot; or &quot;space&quot;</source>
+        <translation>muss ein Zeichen, „tab“ oder „space“ sein</translation>
+    </message>
+    <message>
+        <source>must be a point or a comma</source>
+        <translation>muss ein Punkt oder ein Komma sein</translation>
+    </message>
+    <message>
+        <source>%1 sends nothing to %2</source>
+        <translation>%1 sendet nichts an %2</translation>
+    </message>
+    <message>
+        <source>there is no link between %1 and %2</source>
+        <translation>Zwischen %1 und %2 gibt es keinen Link</translation>
+    </message>
+    <message>
+        <source>must be a worker, not a server</source>
+        <translation>muss ein Worker sein, kein Server</translation>
+    </message>
+    <message>
+        <source>the end of a fault needs a time, not a step</source>
+        <translation>Das Ende einer Störung braucht eine Zeit, keinen Schritt</translation>
+    </message>
+    <message>
+        <source>this setting cannot change during a run</source>
+        <translation>Diese Einstellung lässt sich während eines Laufs nicht ändern</translation>
+    </message>
+    <message>
+        <source>must be at most %1 for Python code</source>
+        <translation>darf für Python-Code höchstens %1 sein</translation>
+    </message>
+    <message>
+        <source>must be %1. For another number, run the script again</source>
+        <translation>muss %1 sein. Führen Sie das Skript für eine andere Zahl erneut aus</translation>
+    </message>
+    <message>
+        <source>Install the package dataset-fashion-mnist first.</source>
+        <translation>Installieren Sie zuerst das Paket dataset-fashion-mnist.</translation>
+    </message>
+    <message>
+        <source>There is no readable file “%1”.</source>
+        <translation>Es gibt keine lesbare Datei „%1“.</translation>
+    </message>
+    <message>
+        <source>“%1” must be a folder with the IDX files of one dataset.</source>
+        <translation>„%1“ muss ein Ordner mit den IDX-Dateien eines Datensatzes sein.</translation>
+    </message>
+</context>
+<context>
     <name>VerdictText</name>
     <message>
         <source>Checking the code …</source>
@@ -16540,6 +16815,10 @@ Kreuz: verworfen. Unterstrichen: Ergebnis verworfen. Getönte Spalte: volle Rund
         <source>%1, slider</source>
         <translation>%1, Schieberegler</translation>
     </message>
+    <message>
+        <source>%1 not changed: %2</source>
+        <translation>%1 nicht geändert: %2</translation>
+    </message>
 </context>
 <context>
     <name>ringside::FileMenu</name>
@@ -17486,17 +17765,6 @@ Kreuz: verworfen. Unterstrichen: Ergebnis verworfen. Getönte Spalte: volle Rund
     <message>
         <source>step complete</source>
         <translation>Schritt beendet</translation>
-    </message>
-</context>
-<context>
-    <name>ringside::LessonControls</name>
-    <message>
-        <source>Architecture</source>
-        <translation>Architektur</translation>
-    </message>
-    <message>
-        <source>Stragglers</source>
-        <translation>Straggler</translation>
     </message>
 </context>
 <context>
@@ -18477,12 +18745,12 @@ Kreuz: verworfen. Unterstrichen: Ergebnis verworfen. Getönte Spalte: volle Rund
 <context>
     <name>ringside::NumberBox</name>
     <message>
-        <source>The value was not changed. Enter a number with a suitable unit, such as %1.</source>
-        <translation>Der Wert wurde nicht geändert. Geben Sie eine Zahl mit passender Einheit ein, etwa %1.</translation>
+        <source>Enter a value such as %1.</source>
+        <translation>Geben Sie einen Wert wie %1 ein.</translation>
     </message>
     <message>
-        <source>%1 is out of range, so the value was set to %2.</source>
-        <translation>%1 liegt außerhalb des Bereichs; der Wert wurde auf %2 gesetzt.</translation>
+        <source>Enter a whole number.</source>
+        <translation>Geben Sie eine ganze Zahl ein.</translation>
     </message>
 </context>
 <context>
@@ -19882,32 +20150,12 @@ bei %2</translation>
 <context>
     <name>ringside::SetupPanel</name>
     <message>
-        <source>Data</source>
-        <translation>Daten</translation>
-    </message>
-    <message>
         <source>Fewer settings</source>
         <translation>Weniger Einstellungen</translation>
     </message>
     <message>
         <source>All settings (%1)</source>
         <translation>Alle Einstellungen (%1)</translation>
-    </message>
-    <message>
-        <source>If a worker dies</source>
-        <translation>Wenn ein Worker ausfällt</translation>
-    </message>
-    <message>
-        <source>Worker dies: stop</source>
-        <translation>Bei Ausfall: beenden</translation>
-    </message>
-    <message>
-        <source>Worker dies: continue</source>
-        <translation>Bei Ausfall: fortsetzen</translation>
-    </message>
-    <message>
-        <source>Per-worker batch</source>
-        <translation>Batch pro Worker</translation>
     </message>
     <message>
         <source>%1 samples</source>
@@ -19928,10 +20176,6 @@ bei %2</translation>
     <message>
         <source>%1 per gradient. Run simulates the timing and trains nothing.</source>
         <translation>%1 pro Gradient. „Start“ simuliert die Zeiten, ohne zu trainieren.</translation>
-    </message>
-    <message>
-        <source>Per-replica batch</source>
-        <translation>Batch pro Replikat</translation>
     </message>
     <message>
         <source>%1 parameters; %2</source>

@@ -187,6 +187,7 @@ void ExploreControls::showQuestion() {
             continue;
         slider->setChoices(
             sliderMaximum(which, own.scenario), question.request.stops(which, own.scenario));
+        slider->setName(sliderLabel(which, own.scenario));
         slider->setValue(sliderValue(which, own));
         slider->setMarked(m_isBesideChart && which == question.axis);
     }

@@ -50,7 +50,7 @@ class SelectingLineEdit : public QLineEdit {
 QuantitySlider::QuantitySlider(
     const QString& name, Unit unit, double low, double high, Scale scale, QWidget* parent)
     : QWidget(parent)
-    , m_name(new QLabel(name))
+    , m_name(new QLabel)
     , m_text(new SelectingLineEdit)
     , m_slider(new QSlider(Qt::Horizontal))
     , m_knobBefore(new QFrame(m_slider))
@@ -64,21 +64,23 @@ QuantitySlider::QuantitySlider(
     grid->setContentsMargins(5, 1, 4, 2);
     grid->setVerticalSpacing(0);
     m_name->setBuddy(m_slider);
+    m_name->setWordWrap(true);
+    setName(name);
     m_text->setObjectName(QStringLiteral("quantity"));
     m_text->setAlignment(Qt::AlignRight | Qt::AlignVCenter);
-    m_text->setAccessibleName(tr("%1, exact value").arg(name));
     m_text->setToolTip(tr("Click to type a value"));
     m_knobBefore->setObjectName(QStringLiteral("knobBefore"));
     m_knobBefore->setFixedSize(knob, knob);
     m_knobBefore->setAttribute(Qt::WA_TransparentForMouseEvents);
     m_knobBefore->hide();
+    grid->setColumnStretch(0, 3);
+    grid->setColumnStretch(1, 2);
     grid->addWidget(m_name, 0, 0);
     grid->addWidget(m_text, 0, 1);
     grid->addWidget(m_slider, 1, 0, 1, 2);
     grid->addWidget(m_error, 2, 0, 1, 2);
     m_slider->setRange(0, positions);
     m_slider->setPageStep(positions / 10);
-    m_slider->setAccessibleName(name);
     PaintedAccessible::install(m_slider, {QAccessible::Slider}); // its description is the value
     connect(m_slider, &QSlider::valueChanged, this, [this](int position) {
         const double before = std::exchange(m_value, valueAt(position));
@@ -198,6 +200,14 @@ void QuantitySlider::pressKey(QKeyEvent* event) {
 void QuantitySlider::setChoices(double high, std::vector<double> stops) {
     m_high = high;
     m_stops = std::move(stops);
+}
+
+void QuantitySlider::setName(const QString& name) {
+    if (name == m_name->text())
+        return;
+    m_name->setText(name);
+    m_slider->setAccessibleName(name);
+    m_text->setAccessibleName(tr("%1, exact value").arg(name));
 }
 
 void QuantitySlider::setAffixes(const QString& prefix, const QString& suffix) {

@@ -25,6 +25,7 @@ public:
     QuantitySlider(const QString& name, Unit unit, double low, double high, Scale scale,
         QWidget* parent = nullptr);
 
+    void setName(const QString& name);
     double value() const { return m_value; }
     /// The value with its unit.
     QString text() const;

@@ -6,10 +6,13 @@
 #include "views/portable/scenario/choices.h"
 #include "views/portable/scenario/scenario_field.h"
 #include "views/portable/words/catalog_words.h"
+#include "views/portable/words/setting_label.h"
 #include "views/setup/field_editor.h"
 
 #include <QComboBox>
 #include <QVBoxLayout>
+
+#include <tuple>
 
 namespace ringside {
 
@@ -31,7 +34,8 @@ LessonControls::LessonControls(const ComparedRuns& settings, QWidget* parent)
         const ScenarioField* field = scenarioField(QString::fromStdString(path));
         if (!field)
             continue;
-        m_editors.push_back(new FieldEditor(*field));
+        m_editors.push_back(new FieldEditor(
+            *field, [this](const Scenario& edited) { return afterEdit(edited).second; }));
         m_editors.back()->show(m_scenario, {});
         column->addWidget(m_editors.back());
         connect(m_editors.back(), &FieldEditor::edited, this, &LessonControls::take);
@@ -40,7 +44,7 @@ LessonControls::LessonControls(const ComparedRuns& settings, QWidget* parent)
 
 void LessonControls::addKinds() {
     auto* kinds = new QComboBox;
-    kinds->setAccessibleName(tr("Architecture"));
+    kinds->setAccessibleName(settingLabel("architecture.kind"));
     for (const Architecture& row : catalog())
         kinds->addItem(architectureName(row.kind), static_cast<int>(row.kind));
     kinds->setCurrentIndex(kinds->findData(static_cast<int>(m_scenario.architecture.kind)));
@@ -67,7 +71,7 @@ void LessonControls::addRunTabChoice() {
 /// By name, as in the main window: the setting itself is a list of JSON objects.
 void LessonControls::addStragglers(const std::vector<std::string>& offered) {
     auto* list = new QComboBox;
-    list->setAccessibleName(tr("Stragglers"));
+    list->setAccessibleName(settingLabel("cluster.stragglers"));
     const std::vector<Choice> choices = offered.empty()
         ? stragglerChoices(m_scenario)
         : settingChoices(m_scenario, "cluster.stragglers", offered);
@@ -84,7 +88,7 @@ void LessonControls::addStragglers(const std::vector<std::string>& offered) {
     layout()->addWidget(list);
 }
 
-void LessonControls::take(const Scenario& scenario) {
+std::pair<ScenarioRequest, Scenario> LessonControls::afterEdit(const Scenario& scenario) const {
     // An impossible split that the student typed must give its error, not another experiment.
     const ArchitectureKind kind = scenario.architecture.kind, own = m_request.architecture();
     Scenario asked = m_request.scenario();
@@ -92,8 +96,12 @@ void LessonControls::take(const Scenario& scenario) {
     paths.erase("architecture.kind");
     for (const std::string& path : paths)
         copySetting(path, scenario, asked);
-    m_request = m_request.withValues(asked, paths);
-    m_scenario = kind == own ? asked : m_request.withArchitecture(kind).adapted().scenario;
+    const ScenarioRequest request = m_request.withValues(asked, paths);
+    return {request, kind == own ? asked : request.withArchitecture(kind).adapted().scenario};
+}
+
+void LessonControls::take(const Scenario& scenario) {
+    std::tie(m_request, m_scenario) = afterEdit(scenario);
     for (FieldEditor* editor : m_editors)
         editor->show(m_scenario, {});
     emit edited(m_usesRunTabSettings ? withRunTabSettings(m_scenario) : m_scenario);

@@ -7,6 +7,7 @@
 #include <QWidget>
 
 #include <string>
+#include <utility>
 #include <vector>
 
 class QComboBox;
@@ -29,6 +30,7 @@ private:
     void addKinds();
     void addRunTabChoice();
     void addStragglers(const std::vector<std::string>& offered);
+    std::pair<ScenarioRequest, Scenario> afterEdit(const Scenario& scenario) const;
     void take(const Scenario& scenario);
 
     Scenario m_scenario;

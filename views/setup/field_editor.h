@@ -2,6 +2,7 @@
 #pragma once
 
 #include "views/portable/scenario/scenario_field.h"
+#include "views/setup/edit_check.h"
 
 #include <QWidget>
 
@@ -11,12 +12,13 @@ class QVBoxLayout;
 
 namespace ringside {
 
-/// One field of the scenario: its name, the control that fits, and below it what is wrong with what
-/// was typed. Made from the field's row in the table.
+/// One field of the scenario: its name, the control that fits, and below it why a value was
+/// refused. Made from the field's row in the table.
 class FieldEditor : public QWidget {
     Q_OBJECT
 public:
-    explicit FieldEditor(const ScenarioField& field, QWidget* parent = nullptr);
+    explicit FieldEditor(const ScenarioField& field, EditPreview preview = std::identity(),
+        QWidget* parent = nullptr);
 
     const ScenarioField& field() const { return m_field; }
     /// Shows the scenario's value. `lockReason` not empty: the control is locked and says why.
@@ -33,13 +35,16 @@ private:
     void make(const TextField& field);
     void addRow(QWidget* control, bool below);
     void addSlider(const NumberField& field);
-    void send(Scenario changed);
-    void say(const QString& fault);
+    void showLabel();
+    void send(const Scenario& changed);
+    void refuse(QString reason);
 
     const ScenarioField& m_field;
+    EditPreview m_preview;
     Scenario m_scenario;
     QVBoxLayout* m_column;
     QLabel* m_fault;
+    QLabel* m_label = nullptr; ///< a check box has none
     QWidget* m_control = nullptr;
     QSlider* m_slider = nullptr;
     std::function<void(const Scenario&)> m_fill;

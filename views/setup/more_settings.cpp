@@ -1,16 +1,19 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/setup/more_settings.h"
 
+#include "views/portable/words/setting_label.h"
 #include "views/setup/field_editor.h"
 
 #include <QLabel>
 #include <QVBoxLayout>
 
+#include <utility>
+
 namespace ringside {
 
-MoreSettings::MoreSettings(QWidget* parent)
+MoreSettings::MoreSettings(EditPreview preview, QWidget* parent)
     : QWidget(parent)
-
+    , m_preview(std::move(preview))
     , m_nothing(new QLabel(tr("No matching settings."), this)) {
     m_nothing->setObjectName(QStringLiteral("secondary"));
     m_nothing->setWordWrap(true);
@@ -32,7 +35,7 @@ bool MoreSettings::addEditors(std::size_t count) {
             layout()->addWidget(heading);
             m_headings.push_back(heading);
         }
-        auto* editor = new FieldEditor(field, this);
+        auto* editor = new FieldEditor(field, m_preview, this);
         connect(editor, &FieldEditor::edited, this, &MoreSettings::edited);
         layout()->addWidget(editor);
         editor->ensurePolished();
@@ -71,7 +74,10 @@ void MoreSettings::filter() {
             m_headings[heading]->hide();
         section = field.section;
         const bool acts = field.isFor(m_scenario);
-        const bool shown = searching ? field.matches(m_query) : acts;
+        const bool shown = searching ? field.matches(m_query)
+                || settingLabel(field.setting, &m_scenario)
+                       .contains(m_query.trimmed(), Qt::CaseInsensitive)
+                                     : acts;
         editor->show(m_scenario, acts ? QString() : field.reasonText(m_scenario));
         editor->setVisible(shown);
         if (shown)

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "engine/scenario/scenario.h"
+#include "views/setup/edit_check.h"
 
 #include <QWidget>
 
@@ -18,7 +19,7 @@ class FieldEditor;
 class MoreSettings : public QWidget {
     Q_OBJECT
 public:
-    explicit MoreSettings(QWidget* parent = nullptr);
+    explicit MoreSettings(EditPreview preview = std::identity(), QWidget* parent = nullptr);
 
     void show(const Scenario& scenario);
     void search(const QString& words);
@@ -32,6 +33,7 @@ signals:
 private:
     void filter();
 
+    EditPreview m_preview;
     Scenario m_scenario;
     QString m_query;
     QLabel* m_nothing;

@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/setup/number_box.h"
 
+#include "engine/scenario/schema/fault_list.h"
+#include "views/portable/words/fault_text.h"
+
 #include <QCoreApplication>
 #include <QLineEdit>
-#include <QToolTip>
 #include <QWheelEvent>
 
 #include <algorithm>
@@ -18,15 +20,20 @@ constexpr double mostCounted = 100; ///< up to here whole numbers go on by one
 
 } // namespace
 
-NumberBox::NumberBox(const NumberField& field, QWidget* parent)
+NumberBox::NumberBox(const NumberField& field, const Allowed& allowed, QWidget* parent)
     : QAbstractSpinBox(parent)
-    , m_field(field) {
+    , m_field(field)
+    , m_allowed(allowed) {
+    if (std::isinf(allowed.high))
+        m_allowed.high = field.high;
     setAlignment(Qt::AlignRight);
     setMinimumWidth(60);
     connect(this, &QAbstractSpinBox::editingFinished, this, &NumberBox::readText);
 }
 
 void NumberBox::setValue(std::optional<double> value) {
+    if (value != m_value)
+        m_lastStep.reset();
     m_value = value;
     if (lineEdit()->text() != shownText())
         lineEdit()->setText(shownText());
@@ -53,25 +60,29 @@ void NumberBox::readText() {
     if (text == shownText())
         return;
     const auto typed = valueTyped(text);
-    if (typed && bounded(*typed) != (m_field.whole ? std::round(*typed) : *typed))
-        QToolTip::showText(mapToGlobal(rect().bottomLeft()),
-            tr("%1 is out of range, so the value was set to %2.")
-                .arg(unitText(*typed, m_field.unit), unitText(bounded(*typed), m_field.unit)));
-    if (typed)
-        take(bounded(*typed));
-    else if (m_field.whenNone && std::ranges::none_of(text, [](QChar c) { return c.isDigit(); }))
-        take(std::nullopt); // the words were put back, or the box was emptied
-    else
-        reject(text);
+    if (!typed && m_field.whenNone
+        && std::ranges::none_of(text, [](QChar c) { return c.isDigit(); }))
+        return take(std::nullopt); // the words were put back, or the box was emptied
+    const QString error = errorOf(typed);
+    if (typed && error.isEmpty())
+        return take(m_field.whole ? std::round(*typed) : *typed);
+    setValue(m_value);
+    if (!text.trimmed().isEmpty())
+        emit refused(error);
 }
 
-void NumberBox::reject(const QString& text) {
-    setValue(m_value);
-    if (isVisible() && !text.trimmed().isEmpty())
-        QToolTip::showText(mapToGlobal(rect().bottomLeft()),
-            tr("The value was not changed. Enter a number with a suitable unit, such as %1.")
-                .arg(unitText(m_value.value_or(m_field.high), m_field.unit)),
-            this);
+QString NumberBox::errorOf(std::optional<double> typed) const {
+    if (!typed)
+        return tr("Enter a value such as %1.")
+            .arg(unitText(m_value.value_or(std::max(1.0, m_field.low)), m_field.unit));
+    FaultList range;
+    range.number({}, *typed, m_allowed);
+    if (const std::vector<Fault> errors = range.take(); !errors.empty())
+        return faultText(errors.front());
+    // "0.1 MiB" is rounded to bytes, and "1.1k" is inexact.
+    const bool isFraction
+        = m_field.unit != Unit::Bytes && !qFuzzyCompare(*typed, std::round(*typed));
+    return m_field.whole && isFraction ? tr("Enter a whole number.") : QString();
 }
 
 void NumberBox::take(std::optional<double> value) {
@@ -113,12 +124,13 @@ void NumberBox::stepBy(int steps) {
         return take(bounded(std::max(m_field.low, m_field.whole ? 1.0 : 0.0)));
     if (!m_value)
         return;
-    double value = *m_value;
+    double value = m_lastStep.value_or(*m_value);
     for (int i = 0; i < std::abs(steps); ++i)
         value = neighbour(value, steps > 0 ? 1 : -1);
     if (m_field.whenNone && value < m_field.low)
         return take(std::nullopt);
     take(bounded(value));
+    m_lastStep = bounded(value);
 }
 
 QAbstractSpinBox::StepEnabled NumberBox::stepEnabled() const {

@@ -12,7 +12,7 @@ namespace ringside {
 class NumberBox : public QAbstractSpinBox {
     Q_OBJECT
 public:
-    explicit NumberBox(const NumberField& field, QWidget* parent = nullptr);
+    NumberBox(const NumberField& field, const Allowed& allowed, QWidget* parent = nullptr);
 
     void setValue(std::optional<double> value);
     std::optional<double> value() const { return m_value; }
@@ -22,6 +22,8 @@ public:
 signals:
     /// The user has entered or stepped to another value.
     void chosen(std::optional<double> value);
+    /// The text is not an allowed number, so the box shows its previous value again.
+    void refused(const QString& reason);
 
 protected:
     StepEnabled stepEnabled() const override;
@@ -30,14 +32,18 @@ protected:
 private:
     void take(std::optional<double> value);
     void readText();
-    void reject(const QString& text);
+    QString errorOf(std::optional<double> typed) const;
     QString shownText() const;
     std::optional<double> valueTyped(const QString& text) const;
     double bounded(double value) const;
     double neighbour(double value, int direction) const;
 
     NumberField m_field;
+    Allowed m_allowed;
     std::optional<double> m_value;
+    /// The next step starts here even if this one was refused, so that the arrows can pass invalid
+    /// values.
+    std::optional<double> m_lastStep;
 };
 
 } // namespace ringside

@@ -10,17 +10,19 @@
 #include "engine/scenario/workload.h"
 #include "views/portable/moment/split_text.h"
 #include "views/portable/scenario/choices.h"
+#include "views/portable/whatif/sliders.h"
 #include "views/portable/words/catalog_words.h"
 #include "views/portable/words/fault_text.h"
 #include "views/portable/words/number_text.h"
+#include "views/portable/words/setting_label.h"
 #include "views/session/short_simulation.h"
 #include "views/setup/field_editor.h"
 #include "views/setup/more_settings.h"
 #include "views/setup/prediction_box.h"
 #include "views/setup/value_slider.h"
 #include "views/widgets/plain_label.h"
+#include "views/widgets/screen_reader.h"
 
-#include <QComboBox>
 #include <QHBoxLayout>
 #include <QLabel>
 #include <QLineEdit>
@@ -99,20 +101,15 @@ bool SetupPanel::eventFilter(QObject* watched, QEvent* event) {
 void SetupPanel::makeControls(QVBoxLayout* column) {
     m_modelSize = wrappedLabel({}, "small", this);
     column->addWidget(m_modelSize);
-    m_batch = new ValueSlider(tr("Per-worker batch"), this);
+    m_batch = new ValueSlider(sliderName(Slider::Batch), this);
     m_batch->setUnit(tr("%1 samples"));
     column->addSpacing(6);
     column->addWidget(m_batch);
-    m_policy = new QComboBox(this);
-    m_policy->setAccessibleName(tr("If a worker dies"));
-    m_policy->setSizeAdjustPolicy(QComboBox::AdjustToMinimumContentsLengthWithIcon);
-    m_policy->addItems({tr("Worker dies: stop"), tr("Worker dies: continue")});
-    column->addWidget(m_policy);
 }
 
 void SetupPanel::addFact(QVBoxLayout* column, const char* path) {
     const ScenarioField* field = scenarioField(QLatin1String(path));
-    auto* editor = new FieldEditor(*field, this);
+    auto* editor = new FieldEditor(*field, fieldPreview(), this);
     connect(editor, &FieldEditor::edited, this, &SetupPanel::send);
     column->addWidget(editor);
     m_facts.push_back(editor);
@@ -126,13 +123,14 @@ void SetupPanel::makeFacts(QVBoxLayout* column) {
     m_data->setAlignment(Qt::AlignRight | Qt::AlignVCenter);
     auto* row = new QHBoxLayout;
     row->setSpacing(6);
-    row->addWidget(plainLabel(tr("Data"), "secondary", this));
+    row->addWidget(plainLabel(settingLabel("data.source"), "secondary", this));
     row->addWidget(m_data, 1);
     facts->addLayout(row);
     for (const char* path :
-        {"architecture.schedule", "architecture.microbatches", "architecture.virtual_stages",
-            "architecture.data_parallel", "architecture.tensor_parallel", "architecture.zero_stage",
-            "cluster.racks", "cluster.gpus_per_node", "cluster.between_racks.bandwidth_bits_per_s",
+        {"architecture.on_death", "architecture.schedule", "architecture.microbatches",
+            "architecture.virtual_stages", "architecture.data_parallel",
+            "architecture.tensor_parallel", "architecture.zero_stage", "cluster.racks",
+            "cluster.gpus_per_node", "cluster.between_racks.bandwidth_bits_per_s",
             "cluster.between_racks.shared", "architecture.piece_bytes", "training.epochs",
             "training.steps", "training.learning_rate", "seed"})
         addFact(facts, path);
@@ -153,7 +151,7 @@ void SetupPanel::makeMore(QVBoxLayout* column) {
 MoreSettings* SetupPanel::moreSettings() {
     if (m_more)
         return m_more;
-    m_more = new MoreSettings(m_moreButton->parentWidget());
+    m_more = new MoreSettings(fieldPreview(), m_moreButton->parentWidget());
     m_more->hide();
     m_morePlace->addWidget(m_more);
     connect(m_more, &MoreSettings::edited, this, &SetupPanel::send);
@@ -226,18 +224,31 @@ void SetupPanel::connectControls() {
         m_moreButton->setChecked(true);
         m_scroll->verticalScrollBar()->setValue(0);
     });
-    connect(m_batch, &ValueSlider::chosen, this,
-        [this](int batch) { send(withBatchPerWorker(m_scenario, batch)); });
-    connect(m_policy, &QComboBox::activated, this, [this](int index) {
-        Scenario changed = m_scenario;
-        changed.architecture.onDeath = index == 1 ? OnDeath::Continue : OnDeath::Stop;
-        send(changed);
+    connect(m_batch, &ValueSlider::chosen, this, [this](int batch) {
+        const Scenario changed = withBatchPerWorker(m_scenario, batch);
+        const QString error = editError(m_scenario, m_preview(changed));
+        if (error.isEmpty())
+            return send(changed);
+        showBatch();
+        m_note->setText(error);
+        m_note->show();
+        speak(this, error);
     });
 }
 
+/// The compute time follows an edit of the batch.
+Scenario SetupPanel::withComputeTime(const Scenario& edited) const {
+    const bool isBatch = edited.training.batch != m_scenario.training.batch
+        && changedPaths(m_scenario, edited) == PathSet{"training.batch"};
+    return isBatch ? withScaledBatch(m_scenario, edited.training.batch) : edited;
+}
+
+EditPreview SetupPanel::fieldPreview() const {
+    return [this](const Scenario& edited) { return m_preview(withComputeTime(edited)); };
+}
+
 void SetupPanel::send(const Scenario& scenario) {
-    const bool isBatch = changedPaths(m_scenario, scenario) == PathSet{"training.batch"};
-    emit edited(isBatch ? withScaledBatch(m_scenario, scenario.training.batch) : scenario);
+    emit edited(withComputeTime(scenario));
 }
 
 void SetupPanel::setScenario(const Scenario& scenario, const Measurements& measurements) {
@@ -250,25 +261,15 @@ void SetupPanel::setScenario(const Scenario& scenario, const Measurements& measu
         m_moreButton->setVisible(!isScript);
         m_moreButton->setChecked(isScript);
     }
-    showLists();
+    showBatch();
     showFacts();
     m_prediction->setScenario(scenario, measurements);
-    m_policy->setCurrentIndex(scenario.architecture.onDeath == OnDeath::Continue ? 1 : 0);
     showFaults();
 }
 
-void SetupPanel::showLists() {
-    m_batch->setName(
-        splitsModel(m_scenario.architecture.kind) && supports(m_scenario, Capability::GpuCosts)
-            ? tr("Per-replica batch")
-            : tr("Per-worker batch"));
+void SetupPanel::showBatch() {
+    m_batch->setName(sliderLabel(Slider::Batch, m_scenario));
     m_batch->setValues(batchChoices(m_scenario), batchPerWorker(m_scenario));
-    const bool hasPolicy = outlivesWorkers(m_scenario.architecture.kind)
-        || m_scenario.architecture.onDeath != OnDeath::Stop;
-    m_policy->setEnabled(hasPolicy);
-    m_policy->setToolTip(hasPolicy
-            ? QString()
-            : scenarioField(QStringLiteral("architecture.on_death"))->reasonText(m_scenario));
 }
 
 void SetupPanel::showFacts() {

@@ -3,10 +3,12 @@
 
 #include "engine/scenario/scenario.h"
 #include "views/portable/scenario/choices.h"
+#include "views/setup/edit_check.h"
 
 #include <QFrame>
 
-class QComboBox;
+#include <utility>
+
 class QLabel;
 class QLineEdit;
 class QPushButton;
@@ -31,6 +33,8 @@ public:
     /// Shows a scenario and its prediction.
     void setScenario(const Scenario& scenario, const Measurements& measurements);
     const Scenario& scenario() const { return m_scenario; }
+    /// An edit is refused if its preview has an error.
+    void setPreview(EditPreview preview) { m_preview = std::move(preview); }
     /// Opens all settings with the cursor in their search, which looks for `words`.
     void openSearch(const QString& words = {});
     MoreSettings* moreSettings();
@@ -53,11 +57,14 @@ private:
     void makeMore(QVBoxLayout* column);
     void setMoreShown(bool shown);
     void showMore();
-    void showLists();
+    void showBatch();
     void showFacts();
     void showFaults();
+    Scenario withComputeTime(const Scenario& edited) const;
+    EditPreview fieldPreview() const;
     void send(const Scenario& scenario);
 
+    EditPreview m_preview = std::identity();
     Scenario m_scenario;
     bool m_runnable = true;
     QLineEdit* m_search;
@@ -70,7 +77,6 @@ private:
     QPushButton* m_moreButton = nullptr;
     MoreSettings* m_more = nullptr; ///< made when first asked for
     QVBoxLayout* m_morePlace = nullptr;
-    QComboBox* m_policy = nullptr; ///< what becomes of the run when a worker dies
     QLabel* m_note;
     PredictionBox* m_prediction;
 };

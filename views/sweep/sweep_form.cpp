@@ -8,6 +8,7 @@
 #include "engine/sweep/paper_sweeps.h"
 #include "views/figure/figure_frame.h"
 #include "views/portable/scenario/scenario_field.h"
+#include "views/portable/words/fault_text.h"
 #include "views/sweep/study_conditions.h"
 #include "views/sweep/sweep_words.h"
 #include "views/widgets/plain_label.h"
@@ -81,7 +82,8 @@ QString plainFaults(const ScenarioError& error) {
         for (auto match = field.match(sentence); match.hasMatch(); match = field.match(sentence))
             sentence.replace(match.capturedStart(), match.capturedLength(),
                 sweepFieldTitle(match.captured(1).toStdString()) + QLatin1Char(' '));
-        lines << (fault.path.empty()
+        lines << (setting(fault.path) && hasGuiText(fault) ? faultText(fault)
+                : fault.path.empty()
                 ? sentence
                 : QStringLiteral("%1: %2").arg(sweepFieldTitle(fault.path), sentence));
     }

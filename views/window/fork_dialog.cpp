@@ -6,6 +6,7 @@
 #include "engine/scenario/schema/scenario_json.h"
 #include "views/compare/comparison_words.h"
 #include "views/portable/words/catalog_words.h"
+#include "views/portable/words/fault_text.h"
 
 #include <QComboBox>
 #include <QDialogButtonBox>
@@ -127,9 +128,7 @@ ForkDialog::Choice ForkDialog::chosen() const {
         else if (m_other->isEnabled())
             choice.fault = tr("Enter a field and its new value, such as cluster.latency_s=0.001.");
     } catch (const ScenarioError& error) {
-        const Fault& fault = error.faults().front();
-        choice.fault = QString::fromStdString(
-            fault.path.empty() ? fault.sentence : fault.path + ": " + fault.sentence);
+        choice.fault = faultText(error.faults().front());
     }
     const Scenario& parent = m_parent.scenario;
     if (const int batch = choice.scenario.training.batch; batch != parent.training.batch)

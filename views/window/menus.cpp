@@ -212,6 +212,7 @@ EditMenu::EditMenu(Workbench& bench, SetupPanel* setup, SetupBar* bar)
     connect(&edits, &SetupEdits::setupChanged, bar, [bar](const ComparedSetup& chosen) {
         bar->setHoldsRival(chosen.choice.heldRival.has_value());
     });
+    setup->setPreview([&edits](const Scenario& edited) { return edits.preview(edited); });
     connect(setup, &SetupPanel::edited, &edits, &SetupEdits::edit);
     connect(bar, &SetupBar::edited, &edits, &SetupEdits::edit);
     connect(bar, &SetupBar::chosen, &edits, &SetupEdits::choose);

@@ -18,6 +18,7 @@
 #include <QLocale>
 #include <QPushButton>
 #include <QSignalBlocker>
+#include <QToolTip>
 #include <QVBoxLayout>
 
 namespace ringside {
@@ -110,7 +111,7 @@ void SettingsDialog::addSpeed(QFormLayout* form, bool floor) {
     field.unit = Unit::Seconds;
     field.slider = true; // steps of 1, 2, 5
     field.whenNone = QT_TRANSLATE_NOOP("ScenarioField", "no limit");
-    auto* box = new NumberBox(field);
+    auto* box = new NumberBox(field, {0, 1e6, Unit::Seconds});
     const QString name = floor ? tr("Slowest replay (cluster time per second)")
                                : tr("Fastest replay (cluster time per second)");
     box->setAccessibleName(name);
@@ -118,6 +119,10 @@ void SettingsDialog::addSpeed(QFormLayout* form, bool floor) {
     m_show << [this, box, floor] {
         box->setValue(floor ? m_settings.slowestPlayback() : m_settings.fastestPlayback());
     };
+    connect(box, &NumberBox::refused, this, [box, name](const QString& reason) {
+        QToolTip::showText(box->mapToGlobal(box->rect().bottomLeft()),
+            QStringLiteral("%1: %2").arg(name, reason), box);
+    });
     connect(box, &NumberBox::chosen, this, [this, floor](std::optional<double> seconds) {
         if (floor)
             m_settings.slowestPlayback = seconds;

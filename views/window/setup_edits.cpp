@@ -218,6 +218,10 @@ const Scenario& SetupEdits::shown() const {
     return m_session.state() == SessionState::Stopping ? m_adapted : m_session.scenario();
 }
 
+Scenario SetupEdits::preview(const Scenario& edited) const {
+    return request().withEdit(shown(), edited).interactive();
+}
+
 void SetupEdits::edit(const Scenario& edited) {
     choose(request().withEdit(shown(), edited));
 }

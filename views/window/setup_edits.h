@@ -45,6 +45,8 @@ public:
     void setExploring(bool exploring);
     /// Chooses what differs from shown().
     void edit(const Scenario& edited);
+    /// The scenario that edit() would lead to.
+    Scenario preview(const Scenario& edited) const;
     void commit();
     /// Returns to an earlier result's settings and baseline.
     void returnTo(const ComparedSetup& setup);

@@ -155,11 +155,11 @@ private slots:
         QTest::addColumn<QString>("typed");
         QTest::addColumn<QString>("error");
         QTest::newRow("quorum") << 9 << "99"
-                                << "Quorum: must be at most the number of workers";
+                                << "Quorum not changed: must be at most the number of workers";
         QTest::newRow("split") << 20 << "7"
-                               << "Micro-batches: a batch of";
+                               << "Micro-batches not changed: a batch of";
         QTest::newRow("bandwidth") << 2 << "0"
-                                   << "Bandwidth: must be";
+                                   << "Bandwidth not changed: must be";
     }
     void anImpossibleTryIsRefusedByTheNameOfItsControl() {
         QFETCH(int, number);
@@ -168,13 +168,13 @@ private slots:
         open(number);
         turnTo(LessonStep::Flip);
         auto* box = m_lesson->findChild<LessonControls*>()->findChild<QAbstractSpinBox*>();
-        const QString before = headline();
+        const QString before = headline(), value = box->text();
         box->selectAll();
         QTest::keyClicks(box, typed);
         emit box->editingFinished();
-        QTRY_VERIFY(headline() != before && headline() != "Simulating …");
-        QVERIFY2(labelWith(error), qPrintable(headline()));
-        QVERIFY(!bar()->isVisible());
+        QVERIFY(labelWith(error));
+        QCOMPARE(box->text(), value);
+        QCOMPARE(headline(), before);
     }
 
     /// With 128 workers, the only step of an epoch has 3,200 of the 5,000 samples.

@@ -99,7 +99,7 @@ private slots:
         QVERIFY(StatusSentence::beforeRun(scenario).endsWith("Press Run (F5)."));
         scenario.data.source = DataSource::Csv;
         QCOMPARE(StatusSentence::beforeRun(scenario),
-            QStringLiteral("Not ready. File or folder: must name the CSV file"));
+            QStringLiteral("Not ready. File or folder: must name the CSV file."));
     }
 };
 

@@ -342,7 +342,7 @@ private slots:
         type(named<NumberBox>(panel, "Seed"), "7");
         QCOMPARE(edited.back()[0].value<Scenario>().seed, std::uint64_t(7));
         type(named<NumberBox>(panel, "Epochs"), "-3");
-        QCOMPARE(edited.back()[0].value<Scenario>().training.epochs, 1);
+        QCOMPARE(edited.count(), 1);
         panel.openSearch();
         type(named<NumberBox>(panel, "Bandwidth"), "10"); // where 100 Mbit/s stood
         QCOMPARE(edited.back()[0].value<Scenario>().cluster.bandwidthBitsPerS, 1e7);
@@ -359,7 +359,7 @@ private slots:
         decay->setModified(true);
         emit decay->editingFinished();
         QCOMPARE(edited.count(), before);
-        QVERIFY(shows(panel, "training.decay"));
+        QVERIFY(shows(panel, "Learning rate decay not changed"));
         decay->setText("[[5, 0.5]]");
         decay->setModified(true);
         emit decay->editingFinished();

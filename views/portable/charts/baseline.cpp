@@ -244,11 +244,19 @@ std::vector<BaselineEntry> baselineEntries(const ComparedSetup& setup) {
             {request, now.undone, now.isUndoImpossible},
             !now.heldRival && name == (setup.baseline ? setup.baseline->name : QString())});
     }
-    for (const Architecture& row : catalog())
-        if (row.kind == now.heldRival || rivalOf(row.kind, setup))
-            entries.push_back({BaselineText::tr("always %1").arg(heldRivalName(row.kind)),
-                {now.chosen, now.undone, now.isUndoImpossible, row.kind},
-                row.kind == now.heldRival});
+    for (const Architecture& row : catalog()) {
+        const std::optional<ScenarioRequest> rival = rivalOf(row.kind, setup);
+        if (!rival && row.kind != now.heldRival)
+            continue;
+        // The headline names a transformer's setup by its technique.
+        const bool hasTechnique = supports(setup.scenario, Capability::GpuCosts)
+            && (rival || row.kind == setup.scenario.architecture.kind);
+        const QString name = hasTechnique
+            ? techniqueName(rival ? rival->adapted().scenario : setup.scenario)
+            : heldRivalName(row.kind);
+        entries.push_back({BaselineText::tr("always %1").arg(name),
+            {now.chosen, now.undone, now.isUndoImpossible, row.kind}, row.kind == now.heldRival});
+    }
     return entries;
 }
 

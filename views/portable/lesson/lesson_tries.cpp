@@ -8,6 +8,7 @@
 #include "views/portable/scenario/choices.h"
 #include "views/portable/scenario/scenario_field.h"
 #include "views/portable/words/fault_text.h"
+#include "views/portable/words/setting_label.h"
 
 #include <algorithm>
 #include <cmath>
@@ -89,11 +90,11 @@ std::vector<Choice> choicesOf(
     return choices;
 }
 
-QString nameOf(const std::string& path) {
+QString nameOf(const std::string& path, const Scenario& scenario) {
     if (path == runTabControl)
         return runTabControlName();
     const ScenarioField* field = scenarioField(QString::fromStdString(path));
-    return field ? field->labelText() : lessonPhrases().at("architecture");
+    return field ? settingLabel(field->setting, &scenario) : lessonPhrases().at("architecture");
 }
 
 /// The scenario with one choice of each setting: the last one changes first.
@@ -162,8 +163,9 @@ Json triesOf(PreparedLesson& lesson, Act act, PlayedRuns& runs, TryResults resul
         Json words = Json::array();
         for (const Choice& choice : choices.back())
             words.push_back(choice.text.toStdString());
-        controls.push_back({{"name", nameOf(path).toStdString()}, {"words", words},
-            {"start", std::max(0, matching(choices.back(), settings.scenario()))}});
+        controls.push_back(
+            {{"name", nameOf(path, settings.scenario()).toStdString()}, {"words", words},
+                {"start", std::max(0, matching(choices.back(), settings.scenario()))}});
         count *= choices.back().size();
     }
     for (std::size_t number = 0; results == TryResults::Included && number < count; ++number)

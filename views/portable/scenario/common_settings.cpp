@@ -17,6 +17,7 @@
 #include "views/portable/scenario/setting_text.h"
 #include "views/portable/words/catalog_words.h"
 #include "views/portable/words/number_text.h"
+#include "views/portable/words/setting_label.h"
 #include "views/portable/words/verdict_words.h"
 
 #include <nlohmann/json.hpp>
@@ -333,7 +334,7 @@ QString settingPhrase(
         return entryPhrase(*list, path.substr(path.rfind('.') + 1), value);
     const Setting* single = setting(path);
     if (single && path.starts_with("cluster.compute.") && !value.is_string())
-        return nameInSentence(QCoreApplication::translate("ScenarioField", single->label)) + u' '
+        return nameInSentence(settingLabel(*single)) + u' '
             + QString::fromStdString(plainValueText(value, single->allowed.unit, engineLanguage()));
     Scenario probe;
     probe.cluster.gpusPerNode = cluster.gpusPerNode; // they decide what a link is called

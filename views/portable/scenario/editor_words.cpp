@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/portable/scenario/editor_words.h"
 
+#include "engine/scenario/architectures.h"
+
 #include <QCoreApplication>
 
 #include <algorithm>
@@ -187,6 +189,13 @@ const char* choiceText(std::string_view path, std::string_view word) {
         if (choice.path == path && choice.word == word)
             return choice.text;
     return word.data(); // of the engine's own vocabulary, so it ends with a zero
+}
+
+QString choiceLabel(const char* text, const Scenario& scenario) {
+    if (updatesOnArrival(scenario.architecture.kind)
+        && std::string_view(text) == choiceText("training.learning_rate_scaling", "linear"))
+        text = QT_TRANSLATE_NOOP("ScenarioField", "÷ workers");
+    return QCoreApplication::translate("ScenarioField", text);
 }
 
 const char* textOfNone(std::string_view path) {

@@ -8,6 +8,7 @@
 #include "views/portable/scenario/choices.h"
 #include "views/portable/scenario/editor_words.h"
 #include "views/portable/scenario/scenario_field.h"
+#include "views/portable/words/fault_text.h"
 
 #include <QCoreApplication>
 
@@ -120,14 +121,17 @@ TextField listEditor(const Setting& setting) {
         [&setting](Scenario& scenario, const QString& text) {
             try {
                 const std::string typed = text.trimmed().toStdString();
-                scenario = withSetting(scenario,
-                    setting.path + "="
+                scenario = withUncheckedSettings(scenario,
+                    {setting.path + "="
                         + (!typed.empty()              ? typed
                                 : setting.mayBeMissing ? "null"
-                                                       : "[]"));
+                                                       : "[]")});
             } catch (const ScenarioError& error) {
                 const Fault& fault = error.faults().front();
-                return QString::fromStdString(fault.path + ": " + fault.sentence);
+                return hasGuiText(fault)
+                    ? faultText(fault)
+                    : QCoreApplication::translate("ScenarioField", "Enter a value such as %1.")
+                          .arg(QString::fromUtf8(exampleOf(setting.path)));
             }
             return QString();
         },

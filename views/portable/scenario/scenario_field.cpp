@@ -3,6 +3,8 @@
 #include "engine/scenario/validation/unused_settings.h"
 #include "engine/scenario/workload.h"
 #include "views/portable/scenario/choices.h"
+#include "views/portable/scenario/editor_words.h"
+#include "views/portable/words/setting_label.h"
 
 #include <QCoreApplication>
 
@@ -30,7 +32,7 @@ struct ValueWords {
     QString operator()(const ChoiceField& field) const {
         const int index = field.get(scenario);
         return index >= 0 && std::size_t(index) < field.words.size()
-            ? translatedField(field.words[std::size_t(index)])
+            ? choiceLabel(field.words[std::size_t(index)], scenario)
             : QString();
     }
     QString operator()(const TextField& field) const { return field.get(scenario); }
@@ -81,7 +83,7 @@ QString shortened(const QString& text) {
 } // namespace
 
 QString ScenarioField::labelText() const {
-    return translatedField(setting.label);
+    return settingLabel(setting);
 }
 
 QString ScenarioField::sectionText() const {
@@ -148,18 +150,18 @@ QString changeText(const Scenario& before, const Scenario& after) {
     if (!first)
         return before == after ? QString()
                                : QCoreApplication::translate("ScenarioField", "small change");
+    const QString label = settingLabel(first->setting, &after);
     if (changed == 1 && first->path() == "cluster.stragglers")
-        return QStringLiteral("%1: %2").arg(first->labelText(), stragglerText(after));
+        return QStringLiteral("%1: %2").arg(label, stragglerText(after));
     if (changed == 1 && first->setting.type == SettingType::List && first->path() != "model.layers")
-        return first->labelText(); // its value is JSON
+        return label; // its value is JSON
     if (changed == 1)
         return QCoreApplication::translate("ScenarioField", "%1: from %2 to %3")
-            .arg(first->labelText(), shortened(first->valueText(before)),
-                shortened(first->valueText(after)));
+            .arg(label, shortened(first->valueText(before)), shortened(first->valueText(after)));
     const int others = changed - 1;
     return QCoreApplication::translate(
         "ScenarioField", "%1 and %n more setting(s)", nullptr, others)
-        .arg(first->labelText());
+        .arg(label);
 }
 
 } // namespace ringside

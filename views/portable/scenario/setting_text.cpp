@@ -22,6 +22,7 @@
 #include "views/portable/scenario/scenario_field.h"
 #include "views/portable/words/catalog_words.h"
 #include "views/portable/words/number_text.h"
+#include "views/portable/words/setting_label.h"
 #include "views/portable/words/verdict_words.h"
 
 #include <QCoreApplication>
@@ -365,10 +366,6 @@ const Setting* actingSetting(const std::string& path, const Scenario& scenario) 
     return setting(path);
 }
 
-QString settingLabel(const Setting& field) {
-    return nameInSentence(QCoreApplication::translate("ScenarioField", field.label));
-}
-
 } // namespace
 
 QString settingText(const std::string& path, const Scenario& scenario, NameStyle style) {
@@ -383,7 +380,7 @@ QString settingText(const std::string& path, const Scenario& scenario, NameStyle
     const Setting* field = setting(path);
     return style == NameStyle::Brief && field && field->type == SettingType::List
             && text.size() > maxBriefList
-        ? SettingText::tr("%1: custom").arg(settingLabel(*field))
+        ? SettingText::tr("%1: custom").arg(nameInSentence(settingLabel(*field)))
         : text;
 }
 
@@ -416,7 +413,7 @@ QString labelledSettingText(const std::string& path, const Scenario& scenario, b
     return QString::fromUtf8(value.is_number()        ? "%1 %2"
             : value.is_structured() && !value.empty() ? "%1 (%2)"
                                                       : "%1: %2")
-        .arg(settingLabel(*field), text);
+        .arg(nameInSentence(settingLabel(*field)), text);
 }
 
 std::ptrdiff_t captionRank(const std::string& path) {

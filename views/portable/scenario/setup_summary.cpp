@@ -15,6 +15,7 @@
 #include "views/portable/scenario/scenario_field.h"
 #include "views/portable/scenario/setting_text.h"
 #include "views/portable/words/number_text.h"
+#include "views/portable/words/setting_label.h"
 
 #include <QCoreApplication>
 
@@ -170,11 +171,12 @@ QStringList adjustmentTexts(const Adaptation& adaptation) {
         const ScenarioField* field = scenarioField(QString::fromStdString(adjustment.path));
         const bool hasValue
             = field && field->setting.value && field->setting.type != SettingType::List;
-        names[adjustment.reason] << (hasValue ? QStringLiteral("%1 (%2)").arg(
-                                         field->labelText(), field->valueText(adaptation.scenario))
+        names[adjustment.reason] << (hasValue
+                ? QStringLiteral("%1 (%2)").arg(settingLabel(field->setting, &adaptation.scenario),
+                    field->valueText(adaptation.scenario))
                 : field                       ? field->labelText()
                 : adjustment.path == "python" ? SetupSummaryText::tr("Python code")
-                                              : SetupSummaryText::tr("Compute time"));
+                                              : settingLabel("cluster.compute.kind"));
     }
     QStringList texts;
     for (const auto& [reason, fields] : names)

@@ -13,6 +13,7 @@
 #include "views/portable/scenario/choices.h"
 #include "views/portable/scenario/scenario_field.h"
 #include "views/portable/words/number_text.h"
+#include "views/portable/words/setting_label.h"
 
 #include <QCoreApplication>
 #include <QLocale>
@@ -28,50 +29,52 @@ namespace ringside {
 namespace {
 
 constexpr std::array<SliderInfo, 18> sliderTable{{
-    {Slider::Workers, "cluster.workers", QT_TRANSLATE_NOOP("Slider", "Workers"), "", Unit::None, 1,
-        1024, true},
-    {Slider::Servers, "architecture.servers", QT_TRANSLATE_NOOP("Slider", "Servers"), "",
-        Unit::None, 1, 64, true},
-    {Slider::Quorum, "architecture.quorum", QT_TRANSLATE_NOOP("Slider", "Quorum"),
-        QT_TRANSLATE_NOOP("Slider", "a quorum of %1"), Unit::None, 1, 1024, true},
-    {Slider::Period, "architecture.period", QT_TRANSLATE_NOOP("Slider", "Period"),
-        QT_TRANSLATE_NOOP("Slider", "a period of %1"), Unit::None, 1, 128, true},
+    {Slider::Workers, "cluster.workers", "", Unit::None, 1, 1024, true},
+    {Slider::Servers, "architecture.servers", "", Unit::None, 1, 64, true},
+    {Slider::Quorum, "architecture.quorum", QT_TRANSLATE_NOOP("Slider", "a quorum of %1"),
+        Unit::None, 1, 1024, true},
+    {Slider::Period, "architecture.period", QT_TRANSLATE_NOOP("Slider", "a period of %1"),
+        Unit::None, 1, 128, true},
     {Slider::Staleness, "architecture.staleness_bound",
-        QT_TRANSLATE_NOOP("Slider", "Staleness bound"),
         QT_TRANSLATE_NOOP("Slider", "a staleness bound of %1"), Unit::None, 0, 12, true},
-    {Slider::Microbatches, "architecture.microbatches",
-        QT_TRANSLATE_NOOP("Slider", "Micro-batches"), "", Unit::None, 1, 256, true},
-    {Slider::ZeroStage, "architecture.zero_stage", QT_TRANSLATE_NOOP("Slider", "ZeRO stage"),
-        QT_TRANSLATE_NOOP("Slider", "ZeRO stage %1"), Unit::None, 1, 3, true},
-    {Slider::KeptFraction, "architecture.keep", QT_TRANSLATE_NOOP("Slider", "Kept fraction"),
-        QT_TRANSLATE_NOOP("Slider", "a kept fraction of %1"), Unit::None, 0.001, 1, false},
-    {Slider::LearningRate, "training.learning_rate", QT_TRANSLATE_NOOP("Slider", "Learning rate"),
+    {Slider::Microbatches, "architecture.microbatches", "", Unit::None, 1, 256, true},
+    {Slider::ZeroStage, "architecture.zero_stage", QT_TRANSLATE_NOOP("Slider", "ZeRO stage %1"),
+        Unit::None, 1, 3, true},
+    {Slider::KeptFraction, "architecture.keep",
+        QT_TRANSLATE_NOOP("Slider", "a top-k fraction of %1"), Unit::None, 0.001, 1, false},
+    {Slider::LearningRate, "training.learning_rate",
         QT_TRANSLATE_NOOP("Slider", "a learning rate of %1"), Unit::None, 1e-4, 10, false},
-    {Slider::GpusPerNode, "cluster.gpus_per_node", QT_TRANSLATE_NOOP("Slider", "GPUs per node"), "",
-        Unit::None, 1, 16, true},
+    {Slider::GpusPerNode, "cluster.gpus_per_node", "", Unit::None, 1, 16, true},
     {Slider::RackBandwidth, "cluster.bandwidth_bits_per_s",
-        QT_TRANSLATE_NOOP("Slider", "Local bandwidth"),
         QT_TRANSLATE_NOOP("Slider", "a local bandwidth of %1"), Unit::BitsPerSecond, 1e6, 1e13,
         false},
-    {Slider::Bandwidth, "cluster.bandwidth_bits_per_s", QT_TRANSLATE_NOOP("Slider", "Bandwidth"),
-        "", Unit::BitsPerSecond, 1e6, 1e12, false},
-    {Slider::Latency, "cluster.latency_s", QT_TRANSLATE_NOOP("Slider", "Latency"),
-        QT_TRANSLATE_NOOP("Slider", "a latency of %1"), Unit::Seconds, 1e-6, 0.1, false},
-    {Slider::Straggler, "cluster.stragglers", QT_TRANSLATE_NOOP("Slider", "Straggler"),
-        QT_TRANSLATE_NOOP("Slider", "a slowdown of %1"), Unit::None, 1, 10, false},
-    {Slider::Batch, "training.batch", QT_TRANSLATE_NOOP("Slider", "Batch size"),
-        QT_TRANSLATE_NOOP("Slider", "batch size %1"), Unit::None, 1, 8192, true},
-    {Slider::Sequence, "model.transformer.sequence", QT_TRANSLATE_NOOP("Slider", "Sequence length"),
+    {Slider::Bandwidth, "cluster.bandwidth_bits_per_s", "", Unit::BitsPerSecond, 1e6, 1e12, false},
+    {Slider::Latency, "cluster.latency_s", QT_TRANSLATE_NOOP("Slider", "a latency of %1"),
+        Unit::Seconds, 1e-6, 0.1, false},
+    {Slider::Straggler, "cluster.stragglers", QT_TRANSLATE_NOOP("Slider", "a slowdown of %1"),
+        Unit::None, 1, 10, false},
+    {Slider::Batch, "training.batch", QT_TRANSLATE_NOOP("Slider", "batch size %1"), Unit::None, 1,
+        8192, true},
+    {Slider::Sequence, "model.transformer.sequence",
         QT_TRANSLATE_NOOP("Slider", "a sequence length of %1"), Unit::None, 128, 131072, true},
-    {Slider::GradientSize, "cluster.gradient_bytes", QT_TRANSLATE_NOOP("Slider", "Gradient size"),
+    {Slider::GradientSize, "cluster.gradient_bytes",
         QT_TRANSLATE_NOOP("Slider", "a gradient of %1"), Unit::Bytes, 1e3, 1e11, false},
-    {Slider::ComputeTime, "cluster.compute.seconds", QT_TRANSLATE_NOOP("Slider", "Compute time"),
+    {Slider::ComputeTime, "cluster.compute.seconds",
         QT_TRANSLATE_NOOP("Slider", "a compute time of %1"), Unit::Seconds, 1e-4, 100, false},
 }};
 
 struct SliderText {
     Q_DECLARE_TR_FUNCTIONS(Slider)
 };
+
+/// With two levels of links, the network is the one between racks or nodes.
+std::string sliderPath(Slider slider, const Scenario& scenario) {
+    std::string path = infoOf(slider).path;
+    if ((slider == Slider::Bandwidth || slider == Slider::Latency)
+        && hasTwoLinkLevels(scenario.cluster))
+        path.insert(path.find('.'), ".between_racks");
+    return path;
+}
 
 double stragglerFactor(const Scenario& scenario) {
     const std::vector<Straggler>& all = scenario.cluster.stragglers;
@@ -124,7 +127,16 @@ double roundedToDigits(double value, int digits) {
 }
 
 QString sliderName(Slider slider) {
-    return QCoreApplication::translate("Slider", infoOf(slider).name);
+    Scenario typical;
+    typical.cluster.racks = slider == Slider::RackBandwidth ? 2 : 1;
+    return sliderLabel(slider, typical);
+}
+
+QString sliderLabel(Slider slider, const Scenario& scenario) {
+    if (slider == Slider::ComputeTime) // it scales any kind of distribution
+        return settingLabel("cluster.compute.kind");
+    const bool isPerWorker = slider == Slider::Batch && workersPerBatch(scenario) > 1;
+    return settingLabel(sliderPath(slider, scenario), isPerWorker ? nullptr : &scenario);
 }
 
 QString sliderValueText(Slider slider, double value) {
@@ -242,10 +254,8 @@ QString whySliderHasNoEffect(Slider slider, Scenario scenario) {
     if (slider != Slider::Bandwidth && slider != Slider::Latency && slider != Slider::RackBandwidth)
         return {}; // hasSlider() covers the others
     scenario.cluster.emulate = true;
-    std::string path = infoOf(slider).path;
-    if (slider != Slider::RackBandwidth && hasTwoLinkLevels(scenario.cluster))
-        path.insert(path.find('.'), ".between_racks");
-    const ScenarioField* field = scenarioField(QString::fromStdString(path));
+    const ScenarioField* field
+        = scenarioField(QString::fromStdString(sliderPath(slider, scenario)));
     if (takesEffect(field->setting, scenario))
         return {};
     return scenario.cluster.gpusPerNode && rackCount(scenario.cluster) == 1

@@ -38,8 +38,7 @@ enum class Slider : std::uint8_t {
 struct SliderInfo {
     Slider slider;
     const char* path; ///< of the setting that it edits
-    const char* name; ///< English, like the next one
-    const char* phrase; ///< the value in a sentence: "a latency of %1"
+    const char* phrase; ///< the value in an English sentence: "a latency of %1"
     Unit unit;
     double low, high; ///< the range of the handle; more can be typed
     bool isWhole;
@@ -48,6 +47,9 @@ struct SliderInfo {
 std::span<const SliderInfo> allSliders();
 const SliderInfo& infoOf(Slider);
 
+/// The label of the setting that the slider edits in this scenario.
+QString sliderLabel(Slider, const Scenario&);
+/// The same without a scenario, for an axis that several setups share.
 QString sliderName(Slider);
 /// "1.71 ms", "× 4", "1,024".
 QString sliderValueText(Slider, double value);

@@ -7,8 +7,10 @@
 
 namespace ringside {
 
-/// "File or folder: must name the CSV file": a fault of a scenario, the field named as the set-up
-/// names it.
+/// A validation error in the user's language, with labels instead of field paths: "File or folder:
+/// must name the CSV file."
 QString faultText(const Fault& fault);
+/// False if faultText() shows the message as it is, as for a syntax error in a scenario file.
+bool hasGuiText(const Fault& fault);
 
 } // namespace ringside

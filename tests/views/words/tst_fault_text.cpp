@@ -1,0 +1,95 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Every validation error has a translated text. Each line of invalid_settings.txt is a built-in
+// scenario and the settings that break it.
+#include "engine/scenario/schema/scenario_json.h"
+#include "engine/scenario/validation/split_validation.h"
+#include "tests/support/paths.h"
+#include "tests/support/window_texts.h"
+#include "views/portable/words/fault_text.h"
+
+#include <QDir>
+#include <QFile>
+#include <QRegularExpression>
+#include <QTest>
+
+#include <algorithm>
+
+using namespace ringside;
+
+class TestFaultText : public QObject {
+    Q_OBJECT
+    std::vector<Fault> m_errors;
+
+    static QString read(const QString& path) {
+        QFile file(sourcePath(path));
+        return file.open(QIODevice::ReadOnly) ? QString::fromUtf8(file.readAll()) : QString();
+    }
+
+    static Scenario scenarioOf(const QString& line) {
+        QStringList words = line.split(' ');
+        const auto example = std::ranges::find(
+            builtInScenarios(), words.takeFirst().toStdString(), &BuiltInScenario::name);
+        std::vector<std::string> assignments;
+        for (const QString& word : words)
+            assignments.push_back(word.toStdString());
+        return withUncheckedSettings(scenarioFromJson(example->text), assignments);
+    }
+
+    void add(const std::vector<Fault>& errors) {
+        m_errors.insert(m_errors.end(), errors.begin(), errors.end());
+    }
+
+private slots:
+    void initTestCase() {
+        for (const QString& line :
+            read("tests/views/words/invalid_settings.txt").trimmed().split('\n'))
+            try {
+                Scenario scenario = scenarioOf(line);
+                add(validate(scenario));
+                add(splitContradictions(scenario));
+                scenario.python = PythonCode{.fileName = "ring.py", .source = "pass"};
+                add(validate(scenario));
+            } catch (const ScenarioError& error) {
+                add(error.faults());
+            }
+    }
+
+    void errorsAreTranslatedAndHaveNoPaths() {
+        const QRegularExpression leftover(R"([a-z][._][a-z]|\[|%\d|\b(must|the|is|with|needs)\b)");
+        const WindowTexts german("de");
+        QStringList wrong;
+        for (const Fault& error : m_errors) {
+            if (!hasGuiText(error) || faultText(error).contains(leftover))
+                wrong << faultText(error);
+        }
+        QVERIFY2(wrong.isEmpty(), qPrintable("fault_text.cpp lacks:\n" + wrong.join('\n')));
+    }
+
+    /// Every literal of three words or more in the rules must occur in one of the errors.
+    void everyRuleHasACase() {
+        QString reported;
+        for (const Fault& error : m_errors)
+            reported += QString::fromStdString(error.sentence);
+        QStringList files{
+            "plans.cpp", "schema/fault_list.cpp", "transformer/transformer_validation.cpp"},
+            missing;
+        for (const QString& name :
+            QDir(sourcePath("engine/scenario/validation")).entryList({"*.cpp"}))
+            if (name != "unused_settings.cpp")
+                files << "validation/" + name;
+        const QRegularExpression token("//.*|'.'|R\"\\((.*)\\)\"|\"((?:[^\"\\\\]|\\\\.)*)\"");
+        for (const QString& file : files) {
+            const QString source = read("engine/scenario/" + file);
+            QVERIFY2(!source.isEmpty(), qPrintable(file));
+            for (const auto& match : token.globalMatch(source))
+                if (const QString text = match.captured(1) + match.captured(2).remove('\\');
+                    text.trimmed().count(' ') >= 2 && !reported.contains(text))
+                    missing << text;
+        }
+        QVERIFY2(missing.isEmpty(),
+            qPrintable("invalid_settings.txt never causes:\n" + missing.join('\n')));
+    }
+};
+
+QTEST_GUILESS_MAIN(TestFaultText)
+#include "tst_fault_text.moc"
