@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The engine's answers (views/playground), and what boot.js hands to the two kinds of page.
 
-interface Control { id: string; label: string; slider: boolean; hidden: boolean; options: string[]; groups: string[]; index: number; text: string; axis: string; questions: number }
+interface Control { id: string; label: string; slider: boolean; hidden: boolean; options: string[]; values: number[]; groups: string[]; index: number; text: string; axis: string; questions: number }
 interface LayoutRow {
   index: number; name: string; details: string; selected: boolean; tooBig: boolean;
   memory: number[]; memoryText: string; verdict: string; time: number[]; timeText: string;
@@ -25,7 +25,7 @@ interface CurveData {
 }
 interface PriceAnswer { text: string; explanation?: string; missing: string[]; isLong?: boolean; chart?: CurveData | null }
 interface Change {
-  request: BaselineLinks & { control?: string; index?: number; set?: string; scenario?: string; baselineEntry?: number; choices?: string; layout?: number; slow?: number };
+  request: BaselineLinks & { control?: string; index?: number; value?: number; set?: string; scenario?: string; baselineEntry?: number; choices?: string; layout?: number; slow?: number };
   /** Starts the message if the engine refuses it. */
   failure: string;
   continues: boolean;

@@ -69,7 +69,9 @@ ComparedSetup editedSetup(const Json& request, QStringList& warnings) {
     ScenarioRequest choices = before.request;
     const Scenario shown = choices.adapted().scenario;
     if (request.contains("control"))
-        choices = withControl(choices, request.at("control"), request.at("index"));
+        choices = withControl(choices, request.at("control"), request.at("index"),
+            request.contains("value") ? std::optional(request.at("value").get<double>())
+                                      : std::nullopt);
     if (request.contains("layout"))
         choices = ScenarioRequest::exactly(
             layoutScenario(scenarioOfRequest(choices), request.at("layout")));

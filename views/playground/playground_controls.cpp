@@ -18,6 +18,7 @@
 #include "views/portable/scenario/scenario_field.h"
 #include "views/portable/words/catalog_words.h"
 #include "views/portable/words/number_text.h"
+#include "views/portable/words/setting_label.h"
 
 #include <algorithm>
 #include <cmath>
@@ -36,7 +37,13 @@ struct Control {
     bool hidden = false; ///< does not apply to the scenario
     std::vector<std::string> groups; ///< the heading of each choice, or none
     std::string axis; ///< the path of its setting, if What if can draw a curve along it
+    std::vector<double> values; ///< of a slider's choices
 };
+
+int nearestStop(const std::vector<double>& values, double wanted) {
+    const auto distance = [wanted](double value) { return std::abs(value - wanted); };
+    return int(std::ranges::min_element(values, {}, distance) - values.begin());
+}
 
 /// The built-in scenarios that the playground can run.
 const std::vector<const BuiltInScenario*>& playablePresets() {
@@ -77,7 +84,7 @@ Control presetControl(const Scenario& scenario) {
 }
 
 Control architectureControl(const Scenario& scenario) {
-    Control control{"architecture", PlaygroundText::tr("Architecture"), {}, {}};
+    Control control{"architecture", settingLabel("architecture.kind"), {}, {}};
     for (const Architecture& row : catalog()) {
         if (!suitsWorkload(row.kind, scenario))
             continue;
@@ -105,15 +112,16 @@ std::vector<Choice> emulatedNetworks(const Scenario& scenario) {
     return choices;
 }
 
-Control sliderControl(const char* id, Slider axis, const std::vector<double>& values,
-    double current, QString (*format)(double), void (*set)(Scenario&, double)) {
-    Control control{id, sliderName(axis), {}, format(current), 0, true};
+Control sliderControl(const char* id, Slider axis, const Scenario& shown,
+    const std::vector<double>& values, double current, QString (*format)(double),
+    void (*set)(Scenario&, double)) {
+    Control control{
+        id, sliderLabel(axis, shown), {}, format(current), nearestStop(values, current), true};
     control.axis = infoOf(axis).path;
     for (const double value : values)
         control.choices.push_back(
             {format(value), [set, value](Scenario& scenario) { set(scenario, value); }});
-    const auto distance = [current](double value) { return std::abs(value - current); };
-    control.index = int(std::ranges::min_element(values, {}, distance) - values.begin());
+    control.values = values;
     return control;
 }
 
@@ -152,7 +160,7 @@ Control compressionControl(const Scenario& scenario) {
         choices.push_back({text,
             [chosen = method](Scenario& changed) { changed.architecture.compression = chosen; }});
     Control control = listControl(
-        "compression", PlaygroundText::tr("Compression"), std::move(choices), {}, scenario);
+        "compression", settingLabel("architecture.compression"), std::move(choices), {}, scenario);
     control.hidden = !hasFeature(scenario.architecture.kind, Compresses)
         || supports(scenario, Capability::GpuCosts);
     return control;
@@ -161,8 +169,8 @@ Control compressionControl(const Scenario& scenario) {
 Control batchControl(const Scenario& scenario) {
     const std::vector<int> batches = batchChoices(scenario);
     Control control = sliderControl(
-        "batch", Slider::Batch, {batches.begin(), batches.end()}, batchPerWorker(scenario),
-        [](double size) { return countText(std::llround(size)); },
+        "batch", Slider::Batch, scenario, {batches.begin(), batches.end()},
+        batchPerWorker(scenario), [](double size) { return countText(std::llround(size)); },
         [](Scenario& changed, double size) { changed = withBatchPerWorker(changed, int(size)); });
     control.hidden = supports(scenario, Capability::GpuCosts); // its layout sets the batch
     return control;
@@ -208,7 +216,7 @@ Control workersControl(const ScenarioRequest& request, const Scenario& scenario)
             || !request.withWorkers(workers).dividesIntoReplicas();
     });
     return sliderControl(
-        "workers", Slider::Workers, counts, scenario.cluster.workers,
+        "workers", Slider::Workers, scenario, counts, scenario.cluster.workers,
         [](double count) { return countText(std::llround(count)); },
         [](Scenario& changed, double count) { changed.cluster.workers = int(count); });
 }
@@ -221,19 +229,20 @@ std::vector<Control> controlsOf(const ScenarioRequest& request) {
         compressionControl(scenario), modelControl(request), trainingControl(request, scenario),
         listControl("network", PlaygroundText::tr("Network"), emulatedNetworks(scenario),
             networkText(scenario), scenario),
-        listControl("stragglers", PlaygroundText::tr("Stragglers"), stragglerChoices(scenario),
+        listControl("stragglers", settingLabel("cluster.stragglers"), stragglerChoices(scenario),
             stragglerText(scenario), scenario),
         transformerControl(
             "gpu", PlaygroundText::tr("GPU"), gpuChoices(), gpusText(scenario.cluster), scenario),
-        transformerControl("sequence", PlaygroundText::tr("Sequence length"), sequenceChoices(),
-            sequenceText(scenario), scenario),
+        transformerControl("sequence", settingLabel("model.transformer.sequence"),
+            sequenceChoices(), sequenceText(scenario), scenario),
         workersControl(request, scenario),
-        sliderControl("bandwidth", Slider::Bandwidth, decades(6, 11), speed.bandwidthBitsPerS,
-            rateText,
+        sliderControl("bandwidth", Slider::Bandwidth, scenario, decades(6, 11),
+            speed.bandwidthBitsPerS, rateText,
             [](Scenario& changed, double rate) {
                 setNetworkSpeed(changed.cluster, {rate, networkSpeed(changed.cluster).latencyS});
             }),
-        sliderControl("latency", Slider::Latency, decades(-6, -1), speed.latencyS, durationText,
+        sliderControl("latency", Slider::Latency, scenario, decades(-6, -1), speed.latencyS,
+            durationText,
             [](Scenario& changed, double seconds) {
                 setNetworkSpeed(
                     changed.cluster, {networkSpeed(changed.cluster).bandwidthBitsPerS, seconds});
@@ -251,19 +260,23 @@ nlohmann::json controlsJson(const ScenarioRequest& request) {
             options.push_back(choice.text.toStdString());
         all.push_back({{"id", control.id}, {"label", control.label.toStdString()},
             {"slider", control.slider}, {"hidden", control.hidden}, {"options", options},
-            {"groups", control.groups}, {"axis", control.axis},
+            {"groups", control.groups}, {"axis", control.axis}, {"values", control.values},
             {"questions", control.id == "preset" ? playgroundQuestions().size() : 0},
             {"index", control.index}, {"text", control.text.toStdString()}});
     }
     return all;
 }
 
-ScenarioRequest withControl(
-    const ScenarioRequest& request, const std::string& id, std::size_t index) {
+ScenarioRequest withControl(const ScenarioRequest& request, const std::string& id,
+    std::size_t index, std::optional<double> value) {
     // The network belongs to the user's scenario, whose links an architecture may have replaced.
     const Scenario shown = id == "network" ? request.scenario() : request.adapted().scenario;
     const std::vector<Control> controls = controlsOf(request);
     const auto control = std::ranges::find(controls, id, &Control::id);
+    if (control != controls.end() && control->hidden && value)
+        return request;
+    if (control != controls.end() && value)
+        index = std::size_t(nearestStop(control->values, *value));
     if (control == controls.end() || index >= control->choices.size())
         throw Error("Unknown option of the control " + id + '.');
     if (id == "model")

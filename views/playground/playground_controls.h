@@ -4,6 +4,7 @@
 #include "engine/scenario/adaptation/scenario_request.h"
 #include "engine/scenario/schema/json_text.h"
 
+#include <optional>
 #include <string>
 
 namespace ringside {
@@ -12,7 +13,9 @@ namespace ringside {
 /// as "text". A value between a slider's options selects the nearest one; in a list it gives -1.
 nlohmann::json controlsJson(const ScenarioRequest& request);
 /// The request after choosing an option. Throws if there is no such control or option.
-ScenarioRequest withControl(
-    const ScenarioRequest& request, const std::string& id, std::size_t index);
+/// A slider passes one of its "values", and gets the nearest option: a choice that the page does
+/// not show yet may have changed the options.
+ScenarioRequest withControl(const ScenarioRequest& request, const std::string& id,
+    std::size_t index, std::optional<double> value = {});
 
 } // namespace ringside

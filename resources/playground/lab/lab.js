@@ -49,7 +49,7 @@ class Lab {
    * @param {number} option
    * @param {boolean} continues whether a slider is still on its way
    */
-  #choose({ id, axis, questions }, option, continues) {
+  #choose({ id, axis, questions, values }, option, continues) {
     const onApplied = () => {
       if (['preset', 'architecture', 'model'].includes(id)) curveView.question = option < questions ? String(option) : null;
       if (id === 'preset') {
@@ -58,7 +58,7 @@ class Lab {
       }
       if (id === 'preset' || axis) curveView.axis = axis || null;
     };
-    this.#enqueue({ request: { control: id, index: option }, failure: say.unchanged, continues, onApplied });
+    this.#enqueue({ request: { control: id, index: option, value: values[option] }, failure: say.unchanged, continues, onApplied });
   }
 
   /**

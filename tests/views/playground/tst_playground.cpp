@@ -302,6 +302,38 @@ private slots:
         QVERIFY(std::abs(cells[4].toDouble() / cells[5].toDouble() - 1) < 0.01);
     }
 
+    /// The page still has the sliders of the MLP.
+    void aSliderMayMoveJustAfterAChoice() {
+        const auto control = [](const Json& state, const char* id) {
+            const Json& all = state.at("controls");
+            return *std::find_if(
+                all.begin(), all.end(), [id](const Json& one) { return one["id"] == id; });
+        };
+        const Json start = ask({{"op", "edit"}, {"scenario", "first-run"}});
+        const Json models = control(start, "model")["options"],
+                   stops = control(start, "workers")["values"];
+        const auto vgg = std::find_if(models.begin(), models.end(),
+            [](const std::string& name) { return name.starts_with("VGG-16"); });
+        const Json chosen = ask({{"op", "edit"}, {"scenario", "first-run"}, {"control", "model"},
+            {"index", vgg - models.begin()}});
+        for (const auto& [wanted, nearest] : {std::pair{10, "8"}, {16, "16"}, {64, "64"}}) {
+            const Json moved = ask({{"op", "edit"}, {"scenario", chosen["link"]},
+                {"choices", chosen["choices"]}, {"control", "workers"},
+                {"index", std::find(stops.begin(), stops.end(), wanted) - stops.begin()},
+                {"value", wanted}});
+            QCOMPARE(moved.value("error", ""), "");
+            QCOMPARE(control(moved, "workers").value("text", ""), nearest);
+        }
+    }
+
+    void aHeldRivalKeepsTheNameOfItsEntry() {
+        const ComparedSetup setup(ScenarioRequest(scenarioFromLink("llama-3-8b")));
+        for (const BaselineEntry& entry : baselineEntries(setup))
+            if (const auto held = ComparedSetup(setup.request, entry.choice).baseline;
+                held && held->isHeld)
+                QCOMPARE(entry.text, "always " + held->name);
+    }
+
     void errorsNameTheirCause() {
         const std::pair<Json, const char*> cases[]{
             {{{"op", "edit"}, {"scenario", "first-run"}, {"set", "workers=65"}}, "64 workers"},
