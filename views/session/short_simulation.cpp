@@ -80,8 +80,11 @@ Scenario withAffordableStep(const Scenario& scenario, const std::vector<Architec
     return reduced;
 }
 
+/// A timing study is limited neither by the data set nor by the length of the whole training.
 Scenario simulatedScenario(const Scenario& scenario) {
-    return isTooLargeToTrain(scenario) || (needsSimulation(scenario) && exceedsData(scenario))
+    return isTooLargeToTrain(scenario)
+            || (needsSimulation(scenario) && hasStatedTimes(scenario) && !scenario.python
+                && !validate(scenario).empty())
         ? asTimingStudy({scenario})
         : scenario;
 }

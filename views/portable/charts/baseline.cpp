@@ -78,10 +78,8 @@ std::optional<ScenarioRequest> withChoiceUndone(
 /// None if it is invalid. A global batch that exceeds the data set still has a step time.
 std::optional<Scenario> validScenario(const ScenarioRequest& request) {
     Adaptation adapted = request.adapted();
-    if (!adapted.errors.empty())
-        if (const AdjustedSetup study = adjustedSetup(request, 1);
-            !study.exceedsData || !study.isValid)
-            return std::nullopt;
+    if (!adapted.errors.empty() && !adjustedSetup(request, 1).isValid)
+        return std::nullopt;
     clearPlans(adapted.scenario);
     return std::move(adapted.scenario);
 }
