@@ -100,12 +100,12 @@ void Presentation::makeMenu() {
 
 void Presentation::arrange(Tab tab) {
     const bool showsRun = m_on && tab == Tab::Run;
+    m_runBar->setBrief(m_on);
     if (std::exchange(m_showsRun, showsRun) == showsRun)
         return;
     m_menuButton->setVisible(showsRun);
     m_bench.tabs->rail()->parentWidget()->setVisible(!showsRun);
     m_setupBar->setBrief(showsRun);
-    m_runBar->setBrief(showsRun);
     scaleRunPage();
     scaleOtherPages();
 }
