@@ -147,12 +147,11 @@ void ExploreWindow::compare(const Scenario& other) {
     emit compareWanted({{}, variant});
 }
 
-/// The best other layout, or else the curves at the cursor. A layout suits only its own cluster
-/// and batch, so it keeps them.
+/// The best other layout, or else the curves at the cursor.
 void ExploreWindow::compareShown() {
     constexpr std::size_t maxCompared = 4;
     if (const Layout* rival = shows(Page::Layouts) ? layoutsPage().rival() : nullptr)
-        return emit compareWanted({{}, {.origin = rival->setup.scenario}});
+        return emit compareWanted({{}, {.layout = rival->setup.scenario}});
     std::vector<Variant> variants{{}};
     const std::vector<Rival> rivals = rivalsOf(m_model.question(), scenario());
     for (const Rival& rival : std::span(rivals).subspan(1))

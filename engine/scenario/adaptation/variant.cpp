@@ -2,8 +2,10 @@
 #include "engine/scenario/adaptation/variant.h"
 
 #include "engine/scenario/adaptation/equal_work.h"
+#include "engine/scenario/cluster/compute_times.h"
 #include "engine/scenario/code/python_code.h"
 #include "engine/scenario/code/script_trace.h"
+#include "engine/scenario/equivalence.h"
 #include "engine/scenario/workload.h"
 
 #include <algorithm>
@@ -11,6 +13,24 @@
 namespace ringside {
 
 namespace {
+
+/// With the workers and the global batch of `base`.
+ScenarioRequest withSplitOf(const Scenario& layout, const ScenarioRequest& base) {
+    const Scenario own = base.adapted().scenario;
+    if (!haveSameWorkload(own, layout))
+        return base;
+    Scenario split = withScaledBatch(own, layout.training.batch);
+    split.architecture = layout.architecture;
+    for (const char* path :
+        {"cluster.workers", "training.accumulation_steps", "training.recompute"})
+        copySetting(path, layout, split);
+    if (own.training.learningRateScaling != LearningRateScaling::None) // it depends on the split
+        for (const char* path : {"training.learning_rate", "training.learning_rate_scaling"})
+            copySetting(path, layout, split);
+    const ScenarioRequest request = base.withLayout(split).withGlobalBatch(globalBatch(own));
+    return own.cluster.workers == layout.cluster.workers ? request
+                                                         : request.withWorkers(own.cluster.workers);
+}
 
 /// Gives `base` the model and cluster that an architecture needs.
 std::vector<Adjustment> shareRequirements(ScenarioRequest& base, ArchitectureKind kind) {
@@ -30,7 +50,9 @@ std::vector<Adjustment> shareRequirements(ScenarioRequest& base, ArchitectureKin
 } // namespace
 
 ScenarioRequest Variant::appliedTo(const ScenarioRequest& base) const {
-    ScenarioRequest request = origin ? ScenarioRequest::exactly(*origin) : base;
+    ScenarioRequest request = origin ? ScenarioRequest::exactly(*origin)
+        : layout                     ? withSplitOf(*layout, base)
+                                     : base;
     if (architecture)
         request = origin ? request.withArchitecture(*architecture) : request.under(*architecture);
     const Scenario shown = request.adapted().scenario;

@@ -12,6 +12,7 @@ struct Variant {
     PathSet paths; ///< the settings that it takes from `values`
     Scenario values;
     std::string runFile; ///< a saved run, whose scenario is `origin` once it is known
+    std::optional<Scenario> layout; ///< whose split it gives a base with the same workload
 
     /// Takes over what differs between `shown`, its adapted scenario, and `edited`. A saved run
     /// thereby becomes a scenario to run.

@@ -178,11 +178,13 @@ private slots:
         QTRY_COMPARE(animations[0]->frame().nodes[0].state, NodeState::Wait);
         QTRY_COMPARE(animations[1]->frame().nodes[0].state, NodeState::Compute);
 
+        const ScenarioRequest before = m_page->comparison().settings().current;
         m_page->hide();
         m_page->setCurrent(ScenarioRequest(shortScenario({"cluster.workers=8"})));
         m_page->show();
-        QCOMPARE(animations[0]->workers(), 4);
-        QVERIFY2(labels().contains("have changed"), qPrintable(labels()));
+        QCOMPARE(animations[0]->workers(), 8);
+        QVERIFY(m_page->findChild<Headline*>()->isHidden());
+        m_page->setCurrent(before); // its results return without a run
         QTRY_VERIFY(m_page->findChild<Headline*>()->text().contains("as fast as Ring (4.34 s)"));
     }
 

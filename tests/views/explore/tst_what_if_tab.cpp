@@ -322,6 +322,14 @@ private slots:
             edits.undoStack().setIndex(steps);
             QVERIFY(edits.current() == start);
         }
+        const Layout best = *layouts->rival();
+        emit page()->findChild<ExploreFooter*>()->compareWanted();
+        QVERIFY(best.isLayoutOf(compared()[1]));
+        edits.choose(edits.request().withWorkers(16));
+        QCOMPARE(gridOf(compared()[1]).replicas, 2 * best.grid.replicas);
+        QCOMPARE(globalBatch(compared()[1]), globalBatch(compared()[0]));
+        m_window.part<WhatIfTab>().showLayouts();
+        QTRY_VERIFY(layouts->current());
         chooseLayout(1);
         edits.reset();
         QCOMPARE(edits.scenario().name, "llama-3-8b");
