@@ -91,7 +91,7 @@ void ChartColumn::onResultsChanged() {
 }
 
 void ChartColumn::requestPairCurves() {
-    if (m_arranged[1] == learningChart())
+    if (isVisible() && m_arranged[1] == learningChart())
         m_results.price().requestRuns();
 }
 

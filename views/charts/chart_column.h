@@ -79,6 +79,7 @@ signals:
 protected:
     /// A chart comes into sight in many ways, and each ends in its being painted.
     bool eventFilter(QObject* watched, QEvent* event) override;
+    void showEvent(QShowEvent*) override { requestPairCurves(); }
 
 private:
     void onResultsChanged();

@@ -14,6 +14,8 @@
 #include <algorithm>
 #include <bit>
 
+#include <QCoreApplication>
+
 namespace ringside {
 
 namespace {
@@ -45,10 +47,14 @@ void addCurvePoints(EpochCurves& curves, const Measurements& measurements, const
 }
 
 /// Lines of one architecture get different variants.
-EpochCurves namedLines(const std::vector<Scenario>& setups, bool hasFixedStyles) {
+EpochCurves namedLines(
+    const std::vector<Scenario>& setups, bool hasFixedStyles, bool dividesBatch = false) {
+    PathSet varied = pathsOfPoints();
+    if (dividesBatch)
+        varied.insert({"training.batch", "training.accumulation_steps", "cluster.compute"});
     const ResultNames names = nameResults(setups,
         {.style = hasFixedStyles ? NameStyle::Brief : NameStyle::Full,
-            .ignored = pathsOfPoints(),
+            .ignored = varied,
             .showsOnlyTime = true});
     EpochCurves curves{.caption = names.caption, .hasFixedStyles = hasFixedStyles};
     std::set<std::pair<ArchitectureKind, int>> taken;
@@ -81,7 +87,11 @@ EpochCurves curvesOfRequests(
     setups.reserve(all.size());
     for (const ScenarioRequest& request : all)
         setups.push_back(request.adapted().scenario);
-    EpochCurves curves = namedLines(setups, true);
+    const std::int64_t fixedBatch = all.empty() ? 0 : all.front().fixedGlobalBatch();
+    EpochCurves curves = namedLines(setups, true, fixedBatch > 0);
+    if (fixedBatch > 0)
+        curves.caption << QCoreApplication::translate("SetupSummary", "global batch %1")
+                              .arg(QStringLiteral("≈ ") + countText(fixedBatch));
     if (requests.faint && !setups.empty())
         curves.lines.push_back(
             faintLine(all.emplace_back(*requests.faint).adapted().scenario, setups));
