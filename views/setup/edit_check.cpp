@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/setup/edit_check.h"
 
-#include "engine/base/error.h"
 #include "engine/data/dataset.h"
 #include "engine/scenario/adaptation/scenario_request.h"
 #include "views/portable/words/fault_text.h"
