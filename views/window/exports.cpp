@@ -54,6 +54,12 @@ Exports::Exports(Workbench& bench, ChartColumn* charts)
     chart->setIconText(tr("Export"));
     chart->setToolTip(tr("Export a chart, data, a video, slides or a web page"));
     bench.tabs->addRailButton(chart);
+    connect(&bench.session, &Session::runReplaced, this, [this] {
+        if (m_dialog && m_tab == Tab::WhatIf) {
+            m_ofWhatIf = m_offered;
+            m_tab = Tab::Run;
+        }
+    });
     bench.menus.unlisted->addAction(tr("Video export"), this, [this] { open(ExportKind::Video); })
         ->setShortcut(Qt::CTRL | Qt::SHIFT | Qt::Key_E);
     connect(charts, &ChartColumn::exportWanted, this,
@@ -175,6 +181,7 @@ void Exports::showDialog(ExportKind kind) {
         connect(timer, &QTimer::timeout, this, &Exports::followDisplay);
         timer->start(followMs);
     }
+    m_ofWhatIf.clear();
     const std::vector<ExportableChart> offered = m_offered;
     followDisplay();
     m_offered = offered;
@@ -202,9 +209,13 @@ void Exports::followDisplay() {
     if (!otherRuns && !otherFiles && !otherData)
         return;
     using enum ExportKind;
-    if (otherTab)
+    if (otherTab) {
         m_dialog->discard({Chart, Data, Video, Slides, Page});
+        m_ofWhatIf.clear();
+    }
     otherRuns ? collectCharts() : updateCharts();
+    for (const ExportableChart& chart : m_ofWhatIf)
+        mergeChart(m_offered, chart);
     if (auto* form = qobject_cast<ChartExportForm*>(m_dialog->form(Chart)))
         form->setCharts(m_offered);
     if (auto* form = qobject_cast<DataExportForm*>(m_dialog->form(Data)))

@@ -46,6 +46,7 @@ private:
     std::vector<ExportableChart> m_offered; ///< the first one is preselected
     bool m_hasNewData = false; ///< on the Run tab, since m_offered was collected
     Tab m_tab = Tab::Run;
+    std::vector<ExportableChart> m_ofWhatIf; ///< stay on offer after Run has left that tab
     QStringList m_runs, m_finishedFiles; ///< that the forms show
     QPointer<ExportDialog> m_dialog;
 };

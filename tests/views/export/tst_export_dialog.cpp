@@ -8,6 +8,7 @@
 #include "tests/views/session/recorded_run.h"
 #include "views/charts/price_chart.h"
 #include "views/compare/compare_page.h"
+#include "views/explore/explore_window.h"
 #include "views/figure/figure_export.h"
 #include "views/page/page_export_form.h"
 #include "views/widgets/headline.h"
@@ -273,6 +274,20 @@ private slots:
         QCOMPARE(save("kept.csv"), "");
         QCOMPARE(
             contents("kept.csv").count('\n'), 1 + std::ssize(m_window.session().store().rounds()));
+    }
+
+    void keepsTheChartOfWhatIfWhenARunStartsThere() {
+        m_window.part<WhatIfTab>().showExplore();
+        WhatIfModel& model = m_window.findChild<ExploreWindow*>()->model();
+        model.setAxis(Slider::Latency);
+        QTRY_VERIFY(model.curves() && !model.busy());
+        const QPointer<ExportForm> form = open(ExportKind::Chart);
+        m_window.session().start();
+        awaitUpdate();
+        stopRun();
+        QVERIFY(form && form == dialog()->form());
+        form->write(m_folder.filePath("latency.svg"));
+        QVERIFY(contents("latency.svg").contains("Latency"));
     }
 
     void keepsEveryFormWhenAnotherRunStarts() {
