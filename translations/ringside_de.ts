@@ -16634,10 +16634,6 @@ Kreuz: verworfen. Unterstrichen: Ergebnis verworfen. Getönte Spalte: volle Rund
         <translation>Fragen …</translation>
     </message>
     <message>
-        <source>Overlap</source>
-        <translation>Overlap</translation>
-    </message>
-    <message>
         <source>Overlap communication and computation</source>
         <translation>Kommunikation und Berechnung überlappen</translation>
     </message>
@@ -16658,10 +16654,6 @@ Kreuz: verworfen. Unterstrichen: Ergebnis verworfen. Getönte Spalte: volle Rund
         <translation>Top-k-Kompression; nicht mit Overlap oder 16 Bit</translation>
     </message>
     <message>
-        <source>Recomputation</source>
-        <translation>Neuberechnung</translation>
-    </message>
-    <message>
         <source>Recomputation of activations (checkpointing)</source>
         <translation>Neuberechnung der Aktivierungen (Checkpointing)</translation>
     </message>
@@ -16678,8 +16670,8 @@ Kreuz: verworfen. Unterstrichen: Ergebnis verworfen. Getönte Spalte: volle Rund
         <translation>Fester globaler Batch (starke Skalierung)</translation>
     </message>
     <message>
-        <source>Not changed. %1</source>
-        <translation>Nicht geändert. %1</translation>
+        <source>%1 not changed: %2</source>
+        <translation>%1 nicht geändert: %2</translation>
     </message>
 </context>
 <context>
@@ -20317,7 +20309,7 @@ bei %2</translation>
     <name>ringside::StatusStrip</name>
     <message>
         <source>idle</source>
-        <translation>bereit</translation>
+        <translation>kein Lauf</translation>
     </message>
     <message>
         <source>busy</source>

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/charts/run_results.h"
 
+#include "engine/scenario/sample_count.h"
 #include "engine/scenario/workload.h"
 #include "views/charts/chart_catalog.h"
 #include "views/charts/live_epoch.h"
@@ -108,7 +109,8 @@ std::optional<ModelInput> RunResults::modelInput() const {
 
 std::optional<Forecast> RunResults::prediction() const {
     const Scenario& scenario = m_session.scenario();
-    if (!supports(scenario, Capability::Prediction))
+    if (!supports(scenario, Capability::Prediction) || !heardSampleCount(scenario)
+        || !runErrors(scenario).empty())
         return std::nullopt;
     std::optional<Forecast> known = forecast(
         modelled(scenario, m_measurements), scenario.architecture.kind, scenario.cluster.workers);

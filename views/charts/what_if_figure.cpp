@@ -201,8 +201,9 @@ void WhatIfFigureBuilder::fitX() {
         : info.unit == Unit::Bytes                  ? QStringLiteral("B")
         : info.unit == Unit::BitsPerSecond          ? QStringLiteral("bit/s")
                                                     : QString();
-    x.label = unit.isEmpty() ? QString() : sliderName(m_axis);
-    x.title = sliderName(m_axis) + (unit.isEmpty() ? unit : QStringLiteral(" (%1)").arg(unit));
+    x.label = unit.isEmpty() ? QString() : sliderLabel(m_axis, m_data.own.scenario);
+    x.title = sliderLabel(m_axis, m_data.own.scenario)
+        + (unit.isEmpty() ? unit : QStringLiteral(" (%1)").arg(unit));
     x.format = m_axis == Slider::Straggler ? QStringLiteral("× %g") : ("%g " + unit).trimmed();
     const auto position
         = [&x](double value) { return x.base > 1 ? std::log(value) / std::log(x.base) : value; };

@@ -7,6 +7,7 @@
 #include "engine/scenario/workload.h"
 #include "views/explore/quantity_slider.h"
 #include "views/explore/what_if_model.h"
+#include "views/portable/words/setting_label.h"
 #include "views/scenario/choice_list.h"
 #include "views/scenario/fixed_width_box.h"
 #include "views/widgets/plain_label.h"
@@ -86,7 +87,8 @@ void ExploreControls::addSlider(const SliderInfo& info) {
     connect(slider, &QuantitySlider::moved, this, [this, slider, which] {
         if (const QString refusal = m_model.move(which, slider->value()); !refusal.isEmpty()) {
             slider->setValue(sliderValue(which, m_model.own().setup));
-            slider->showError(tr("Not changed. %1").arg(refusal));
+            slider->showError(tr("%1 not changed: %2")
+                                  .arg(sliderLabel(which, m_model.own().setup.scenario), refusal));
         }
     });
     connect(slider, &QuantitySlider::touched, this, [this, which] { m_model.touch(which); });
@@ -140,8 +142,8 @@ void ExploreControls::addSwitches() {
         });
         return box;
     };
-    m_overlap = add(
-        tr("Overlap"), tr("Overlap communication and computation"), &WhatIfRequest::withOverlap);
+    m_overlap = add(settingLabel("architecture.overlap"),
+        tr("Overlap communication and computation"), &WhatIfRequest::withOverlap);
     m_halfPrecision
         = add(tr("16 bits"), tr("16-bit gradients"), [](const WhatIfRequest& request, bool on) {
               return request.withGradientBits(on ? 16 : 32);
@@ -149,8 +151,8 @@ void ExploreControls::addSwitches() {
     m_topK = add(tr("Top-k"), tr("Top-k compression; not with overlap or 16 bits"),
         &WhatIfRequest::withTopK);
     row = layout();
-    m_recompute = add(tr("Recomputation"), tr("Recomputation of activations (checkpointing)"),
-        &WhatIfRequest::withRecomputation);
+    m_recompute = add(settingLabel("training.recompute"),
+        tr("Recomputation of activations (checkpointing)"), &WhatIfRequest::withRecomputation);
     m_bound
         = add(tr("Bounded staleness"), tr("Bounded staleness"), &WhatIfRequest::withStalenessBound);
     m_fixedBatch = add(tr("Fixed global batch"), tr("Fixed global batch (strong scaling)"),

@@ -126,8 +126,7 @@ Variant ExploreWindow::variantOf(const Scenario& other) const {
     Variant variant = Variant().withEdit(scenario(), placed);
     const WhatIfRequest request = m_model.request();
     Scenario derived = request.adjusted(variant.appliedTo(request.choices())).setup.scenario;
-    derived.python = other.python;
-    for (const char* path : {"name", "notes", "faults", "changes", "data.samples",
+    for (const char* path : {"name", "notes", "python", "faults", "changes", "data.samples",
              "cluster.emulate", "training.epoch_by", "training.steps"})
         copySetting(path, other, derived);
     return variant.withEdit(derived, other);

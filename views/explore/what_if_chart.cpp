@@ -23,10 +23,11 @@ namespace {
 /// Keeps the entries if they are the same, so that an open list stays as it is.
 template <typename Value>
 void showChoices(
-    QComboBox* list, const std::vector<Value>& values, Value current, QString (*name)(Value)) {
+    QComboBox* list, const std::vector<Value>& values, Value current, const auto& name) {
     bool isSame = std::ssize(values) == list->count();
     for (int index = 0; isSame && index < list->count(); ++index)
-        isSame = list->itemData(index).toInt() == int(values[std::size_t(index)]);
+        isSame = list->itemData(index).toInt() == int(values[std::size_t(index)])
+            && list->itemText(index) == name(values[std::size_t(index)]);
     if (!isSame) {
         list->clear();
         for (const Value value : values)
@@ -76,7 +77,8 @@ WhatIfChart::WhatIfChart(WhatIfModel& model)
 void WhatIfChart::showQuestion() {
     const WhatIfQuestion& question = m_model.question();
     showChoices(m_result, resultsOf(m_model.own()), question.result, resultName);
-    showChoices(m_axis, m_model.sliders(), question.axis, sliderName);
+    showChoices(m_axis, m_model.sliders(), question.axis,
+        [this](Slider slider) { return sliderLabel(slider, m_model.own().setup.scenario); });
     m_pin->setChecked(m_model.isPinned());
 }
 

@@ -5,11 +5,10 @@
 #include "views/charts/curves_job.h"
 #include "views/portable/charts/simulated_result.h"
 #include "views/portable/scenario/choices.h"
-#include "views/portable/words/fault_text.h"
 #include "views/scenario/background_estimates.h"
 #include "views/scenario/forecast.h"
+#include "views/session/edit_check.h"
 #include "views/session/measurements.h"
-#include "views/session/short_simulation.h"
 
 #include <algorithm>
 #include <utility>
@@ -114,9 +113,8 @@ QString WhatIfModel::move(Slider slider, double value) {
     const bool continues = m_move && m_move->slider == slider;
     WhatIfRequest start = m_move && continues ? m_move->start : request();
     const ScenarioRequest next = start.with(slider, value).choices();
-    if (const std::vector<Fault> errors = runErrors(next.adapted().scenario);
-        !errors.empty() && runErrors(m_setup.scenario).empty())
-        return faultText(errors.front());
+    if (QString error = editError(m_setup.scenario, next.adapted().scenario); !error.isEmpty())
+        return error;
     m_move = {slider, std::move(start), next, continues};
     m_keepsServers = m_keepsServers || slider == Slider::Servers;
     emit moved(next, continues);

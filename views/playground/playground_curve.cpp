@@ -129,8 +129,8 @@ Json chartJsonOf(
     const Finding* finding = curves.isPending ? nullptr : analysis.nearest(curves.axis, own);
     return {{"title", resultName(curves.result).toStdString()},
         {"source", curveSourcesText(drawn).toStdString()},
-        {"axis", sliderName(curves.axis).toStdString()}, {"xTicks", x.ticks(valueText)},
-        {"yTicks", y.ticks(yText)}, {"series", series},
+        {"axis", sliderLabel(curves.axis, own.scenario).toStdString()},
+        {"xTicks", x.ticks(valueText)}, {"yTicks", y.ticks(yText)}, {"series", series},
         {"marks", findingJson(curves.axis, finding, x, y)},
         {"cursor", {x.position(cursor), valueText(cursor).toStdString()}},
         {"limit", limit ? Json{y.position(*limit), yText(*limit).toStdString()} : Json()},

@@ -83,8 +83,8 @@ Scenario withAffordableStep(const Scenario& scenario, const std::vector<Architec
 /// A timing study is limited neither by the data set nor by the length of the whole training.
 Scenario simulatedScenario(const Scenario& scenario) {
     return isTooLargeToTrain(scenario)
-            || (needsSimulation(scenario) && hasStatedTimes(scenario) && !scenario.python
-                && !validate(scenario).empty())
+            || (needsSimulation(scenario) && hasStatedTimes(scenario)
+                && supports(scenario, Capability::BuiltInMessages) && !validate(scenario).empty())
         ? asTimingStudy({scenario})
         : scenario;
 }

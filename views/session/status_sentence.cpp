@@ -9,6 +9,7 @@
 #include "views/portable/words/fault_text.h"
 #include "views/portable/words/number_text.h"
 #include "views/portable/words/verdict_words.h"
+#include "views/session/edit_check.h"
 #include "views/session/short_simulation.h"
 
 #include <QStringList>
@@ -18,6 +19,8 @@ namespace ringside {
 QString StatusSentence::beforeRun(const Scenario& scenario) {
     if (const std::vector<Fault> faults = runErrors(scenario); !faults.empty())
         return tr("Not ready. %1").arg(faultText(faults.front()));
+    if (const QString missing = missingDataText(scenario); !missing.isEmpty())
+        return tr("Not ready. %1").arg(missing);
     return tr("Ready: %1, %2. Press Run (F5).")
         .arg(architectureName(scenario), workersText(scenario.cluster.workers));
 }

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "views/portable/scenario/scenario_field.h"
-#include "views/setup/edit_check.h"
+#include "views/session/edit_check.h"
 
 #include <QWidget>
 

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "engine/scenario/scenario.h"
-#include "views/setup/edit_check.h"
+#include "views/session/edit_check.h"
 
 #include <QWidget>
 

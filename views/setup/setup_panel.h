@@ -3,7 +3,7 @@
 
 #include "engine/scenario/scenario.h"
 #include "views/portable/scenario/choices.h"
-#include "views/setup/edit_check.h"
+#include "views/session/edit_check.h"
 
 #include <QFrame>
 

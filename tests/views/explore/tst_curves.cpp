@@ -143,7 +143,7 @@ private slots:
             QCOMPARE(point.setup.scenario.architecture, pipeline.own.scenario.architecture);
         const QString llama = conclusionFor({exampleNamed("Does Llama").request, Slider::Bandwidth,
             WhatIfResult::StepTime, Kinds()});
-        QVERIFY2(llama.contains("Bandwidth has no effect here"), qPrintable(llama));
+        QVERIFY2(llama.contains("Bandwidth between nodes has no effect here"), qPrintable(llama));
         qInfo().noquote() << servers << eager << llama;
     }
 

@@ -40,9 +40,9 @@ QString findingRangeText(Slider axis, const Finding& finding) {
 
 QString noEffectSentence(Slider slider, const Scenario& scenario) {
     const QString reason = whySliderHasNoEffect(slider, scenario);
-    return reason.isEmpty()
-        ? reason
-        : CurvesNoteText::tr("%1 has no effect here. %2").arg(sliderName(slider), reason);
+    return reason.isEmpty() ? reason
+                            : CurvesNoteText::tr("%1 has no effect here. %2")
+                                  .arg(sliderLabel(slider, scenario), reason);
 }
 
 /// What the factor alone would hide.

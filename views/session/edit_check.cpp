@@ -1,9 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "views/setup/edit_check.h"
+#include "views/session/edit_check.h"
 
 #include "engine/data/dataset.h"
 #include "engine/scenario/adaptation/scenario_request.h"
 #include "views/portable/words/fault_text.h"
+#include "views/session/short_simulation.h"
 
 #include <QCoreApplication>
 #include <QFileInfo>
@@ -31,6 +32,16 @@ bool hasDataFiles(const DataSettings& data) {
 
 } // namespace
 
+QString missingDataText(const Scenario& scenario) {
+    const DataSettings& data = scenario.data;
+    if (data.path.empty() || needsSimulation(scenario) || hasDataFiles(data))
+        return {};
+    return (data.source == DataSource::Csv
+            ? EditCheckText::tr("There is no readable file “%1”.")
+            : EditCheckText::tr("“%1” must be a folder with the IDX files of one dataset."))
+        .arg(QString::fromStdString(data.path));
+}
+
 QString editError(const Scenario& before, const Scenario& after) {
     const DataSettings& data = after.data;
     // The file and the layers for another dataset can be entered only after it has been chosen.
@@ -38,15 +49,12 @@ QString editError(const Scenario& before, const Scenario& after) {
         return data.source == DataSource::FashionMnist && !hasDataFiles(data)
             ? EditCheckText::tr("Install the package dataset-fashion-mnist first.")
             : QString();
-    if (data.path != before.data.path && !data.path.empty() && !hasDataFiles(data))
-        return (data.source == DataSource::Csv
-                ? EditCheckText::tr("There is no readable file “%1”.")
-                : EditCheckText::tr("“%1” must be a folder with the IDX files of one dataset."))
-            .arg(QString::fromStdString(data.path));
-    const std::vector<Fault> errors = validate(after);
+    if (data.path != before.data.path && !missingDataText(after).isEmpty())
+        return missingDataText(after);
+    const std::vector<Fault> errors = runErrors(after);
     if (errors.empty())
         return {};
-    const std::vector<Fault> known = validate(before);
+    const std::vector<Fault> known = runErrors(before);
     // A repair may uncover errors in other settings.
     const bool repairs = std::ranges::any_of(
         known, [&](const Fault& old) { return std::ranges::count(errors, old) == 0; });
