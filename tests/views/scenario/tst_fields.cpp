@@ -18,6 +18,7 @@
 
 #include <QJsonArray>
 #include <QJsonObject>
+#include <QScopeGuard>
 #include <QTest>
 
 using namespace ringside;
@@ -187,6 +188,16 @@ private slots:
         QCOMPARE(valueOf("10k", Unit::Steps).value_or(-1), 1e4);
         QCOMPARE(valueOf("2 min", Unit::Seconds).value_or(-1), 120.0);
         QVERIFY(!valueOf("10 ms", Unit::Steps));
+    }
+    void groupedDigitsAreThousands() {
+        const auto restore = qScopeGuard([before = QLocale()] { QLocale::setDefault(before); });
+        QLocale::setDefault(QLocale(QLocale::German));
+        QCOMPARE(valueOf("1.000 Mbit/s", Unit::BitsPerSecond).value_or(-1), 1e9);
+        for (const auto& [text, value] :
+            {std::pair{"1.000,5", 1000.5}, {"0.001", 0.001}, {"1.5", 1.5}, {"1,000", 1.0}})
+            QCOMPARE(valueOf(text, Unit::None).value_or(-1), value);
+        QLocale::setDefault(QLocale(QLocale::English));
+        QCOMPARE(valueOf("8,192", Unit::Samples).value_or(-1), 8192.0);
         QCOMPARE(scenarioField("data.header_line")->valueText({}), QString("automatic"));
     }
     void textsOfNumbersReadBack() {

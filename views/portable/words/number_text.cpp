@@ -90,8 +90,24 @@ QString unitText(double value, Unit unit) {
     return {};
 }
 
+/// "1.000" is a thousand where countText() writes it so, but "0.001" and "1.5" are fractions.
+static QString withoutGrouping(const QString& text) {
+    const std::string typed = text.toStdString();
+    const std::size_t end = std::min(typed.size(),
+        typed.find_first_not_of(
+            QLocale().decimalPoint() == QStringLiteral(",") ? "0123456789." : "0123456789,"));
+    std::string digits = typed.substr(0, end);
+    std::erase_if(digits, [](char one) { return one == '.' || one == ','; });
+    constexpr std::size_t maxDigits = 18;
+    return !digits.empty() && digits.size() <= maxDigits
+            && countText(std::stoll(digits)).toStdString() == typed.substr(0, end)
+        ? QString::fromStdString(digits + typed.substr(end))
+        : text;
+}
+
 std::optional<double> valueOf(const QString& text, Unit unit) {
-    QString plain = text.trimmed().replace(QLocale().decimalPoint(), QStringLiteral("."));
+    QString plain
+        = withoutGrouping(text.trimmed()).replace(QLocale().decimalPoint(), QStringLiteral("."));
     if (unit != Unit::None && symbolOf(unit).empty()) // the translated word for what is counted
         for (const double count : {2.0, 1.0})
             plain.remove(unitText(count, unit).mid(1).trimmed(), Qt::CaseInsensitive);
