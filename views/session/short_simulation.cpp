@@ -89,6 +89,20 @@ Scenario simulatedScenario(const Scenario& scenario) {
         : scenario;
 }
 
+/// With few enough workers for an epoch, so that the run file has the true number of samples.
+Scenario withinData(Scenario scenario) {
+    while (exceedsData(scenario) && scenario.cluster.workers > 1) {
+        Scenario half = ScenarioRequest(scenario)
+                            .withWorkers(scenario.cluster.workers / 2)
+                            .adapted()
+                            .scenario;
+        if (half.cluster.workers >= scenario.cluster.workers)
+            break;
+        scenario = std::move(half);
+    }
+    return scenario;
+}
+
 } // namespace
 
 bool isTooLargeToTrain(const Scenario& scenario) {
@@ -107,12 +121,13 @@ std::vector<Fault> runErrors(const Scenario& scenario) {
 }
 
 ShortSimulation shortSimulation(const Scenario& asked, const std::vector<ArchitectureKind>& kinds) {
-    const Scenario scenario = simulatedScenario(asked);
+    const Scenario scenario
+        = simulatedScenario(asked) == asked ? asked : asTimingStudy({withinData(asked)});
     if (!validate(scenario).empty()
         || !supports(scenario, Capability::Reconfiguration)) // a trace has its own limit
         return {asked, {}};
     Scenario reduced = withAffordableStep(scenario, kinds);
-    const bool sameStep = reduced == scenario;
+    const bool sameStep = reduced == scenario && reduced.cluster.workers == asked.cluster.workers;
     const Step wanted = totalSteps(scenario, assumedSampleCount(scenario));
     const Step steps = std::min(wanted, std::max<Step>(1, Step(1 / stepCost(reduced, kinds))));
     QStringList changes;
@@ -120,7 +135,7 @@ ShortSimulation shortSimulation(const Scenario& asked, const std::vector<Archite
         if (from != to)
             changes << text.arg(countText(from), countText(to));
     };
-    report(ShortSimulationText::tr("workers from %1 to %2"), scenario.cluster.workers,
+    report(ShortSimulationText::tr("workers from %1 to %2"), asked.cluster.workers,
         reduced.cluster.workers);
     report(ShortSimulationText::tr("buckets from %1 to %2"), gradientParts(scenario),
         gradientParts(reduced));
@@ -140,6 +155,10 @@ ShortSimulation shortSimulation(const Scenario& asked, const std::vector<Archite
     if (!sameStep)
         text += u' ' + ShortSimulationText::tr("This changes the step time.");
     reduced.notes = text.toStdString();
+    reduced.name
+        = QString::fromStdString(asked.name)
+              .replace(workersText(asked.cluster.workers), workersText(reduced.cluster.workers))
+              .toStdString();
     return {reduced, text};
 }
 
