@@ -14692,6 +14692,10 @@ Kein einzelner Worker war Letzter.</translation>
         <source>The difference is within the estimate&apos;s error.</source>
         <translation>Der Unterschied liegt innerhalb des Schätzfehlers.</translation>
     </message>
+    <message>
+        <source>A measured time is not compared with an emulated one.</source>
+        <translation>Eine gemessene Zeit wird nicht mit einer emulierten verglichen.</translation>
+    </message>
 </context>
 <context>
     <name>UnitText</name>
@@ -15968,6 +15972,10 @@ Fashion-MNIST-Bilder: Zalando SE, MIT-Lizenz.</translation>
         <source>Choose a straggler above to see what eager-SGD changes.</source>
         <translation>Wählen Sie oben einen Straggler, um zu sehen, was Eager-SGD ändert.</translation>
     </message>
+    <message>
+        <source>These variants keep their own settings. Ready-made pairs follow your setup.</source>
+        <translation>Diese Varianten behalten ihre eigenen Einstellungen. Die Paare unter „Vorlagen“ folgen Ihrem Setup.</translation>
+    </message>
 </context>
 <context>
     <name>ringside::CompareTab</name>
@@ -16435,8 +16443,12 @@ Kreuz: verworfen. Unterstrichen: Ergebnis verworfen. Getönte Spalte: volle Rund
         <translation>Simulation läuft …</translation>
     </message>
     <message>
-        <source>This time is from the run, and the curves are predicted.</source>
-        <translation>Diese Zeit stammt aus dem Lauf, die Kurven sind vorhergesagt.</translation>
+        <source>This time is from the run.</source>
+        <translation>Diese Zeit stammt aus dem Lauf.</translation>
+    </message>
+    <message>
+        <source>This computer&apos;s calibration gives no curves for these settings.</source>
+        <translation>Die Kalibrierung dieses Rechners ergibt für diese Einstellungen keine Kurven.</translation>
     </message>
 </context>
 <context>

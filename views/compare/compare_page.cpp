@@ -167,6 +167,10 @@ void ComparePage::change(const std::function<void(Comparison::Settings&)>& edit)
     }
     m_message.clear();
     Comparison::Settings settings = m_comparison.settings();
+    if (changesWorkload(settings.current, m_current)
+        && std::ranges::any_of(
+            settings.variants, [](const Variant& one) { return one.layout.has_value(); }))
+        settings.variants = readyMadePairs(m_current.adapted().scenario).front().variants;
     if (std::exchange(settings.current, m_current).architecture() != m_current.architecture())
         followArchitecture(settings, m_current.architecture());
     edit(settings);
@@ -237,6 +241,7 @@ void ComparePage::showPair(const ReadyMadePair& pair) {
         m_toolbar->clock()->setPlaying(m_autoplay);
         m_replay->setCharts(pair.charts);
         settings.variants = pair.variants;
+        m_addedTo = m_current;
         settings.source = std::exchange(m_usersSource, std::nullopt).value_or(settings.source);
     });
     if (pair.needsStraggler && !m_sweep.running()
@@ -264,8 +269,7 @@ void ComparePage::showSavedRuns(QStringList files) {
 
 void ComparePage::addVariants(const std::vector<Variant>& added) {
     std::vector<Variant> variants = m_comparison.settings().variants;
-    if (std::exchange(m_addedTo, m_current) != m_current || variants.front() != added.front()
-        || added.size() > 2)
+    if (m_addedTo != m_current || variants.front() != added.front() || added.size() > 2)
         variants.clear();
     variants.resize(std::min(variants.size(), Comparison::maxReplayed - 1));
     for (const Variant& variant : added)
@@ -525,6 +529,9 @@ void ComparePage::showSummary(const RunSet& results) {
         if (followsBar && results.pairs.empty()
             && std::ranges::any_of(m_comparison.scenarios(), isEagerWithoutImbalance))
             parts << tr("Choose a straggler above to see what eager-SGD changes.");
+        if (!followsBar && !m_sweep.isOpen() && m_addedTo != m_current)
+            parts << tr(
+                "These variants keep their own settings. Ready-made pairs follow your setup.");
         if (followsBar && m_comparison.settings().current != m_current)
             parts << tr("The settings have changed since these runs.");
     }

@@ -103,7 +103,7 @@ private:
     SweepRunner m_sweep;
     AnswerModel m_answers;
     ScenarioRequest m_current;
-    ScenarioRequest m_addedTo; ///< the setup at the last addVariants()
+    ScenarioRequest m_addedTo; ///< the setup at the last showPair()
     QStringList m_savedFiles; ///< newest first
     Theme m_theme = Theme::light();
     bool m_autoplay = true, m_grid = false;

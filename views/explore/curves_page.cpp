@@ -178,7 +178,10 @@ SetupAnswer CurvesPage::answer() const {
     SetupAnswer answer
         = isShared ? withFindings(*shared, *cursor, curves) : whatIfAnswer(*cursor, curves);
     if (isShared && !simulationInput(m_model.setup().scenario))
-        answer.cause.prepend(tr("This time is from the run, and the curves are predicted.") + u' ');
+        answer.cause.prepend(tr("This time is from the run.") + u' ');
+    if (isShared && cursor->isUncalibrated)
+        answer.cause
+            += u' ' + tr("This computer's calibration gives no curves for these settings.");
     if (shared && !(m_results.price().isMemory() && question.result == WhatIfResult::Memory))
         answer.price = shared->price;
     return answer;

@@ -49,6 +49,7 @@ void WhatIfModel::setSetup(const ComparedSetup& setup) {
         = m_sliders.empty() || changesWorkload(m_setup.request, setup.request);
     const bool isOtherKind = setup.request.architecture() != m_setup.request.architecture();
     const bool isOtherModel = modelParameters(setup.scenario) != modelParameters(m_setup.scenario);
+    const bool isOtherClock = setup.scenario.cluster.emulate != m_setup.scenario.cluster.emulate;
     m_setup = setup;
     if (m_move && m_move->latest != setup.request)
         m_move.reset();
@@ -62,7 +63,7 @@ void WhatIfModel::setSetup(const ComparedSetup& setup) {
         next.axis = m_move->slider;
     if (isOtherKind || (isOtherModel && !m_move))
         next.architectures.reset();
-    if (isOtherKind)
+    if (isOtherKind || (isOtherClock && !m_move))
         restart(next);
     else if (next != m_question || hostFor(next) != next.host)
         change(std::move(next), m_move && m_move->continues);

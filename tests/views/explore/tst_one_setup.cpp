@@ -241,6 +241,7 @@ private slots:
             QVERIFY2(!session().failed(), qPrintable(session().reason()));
             QVERIFY(session().store().run().value_or(RunRow()).kind == RunKind::Simulated);
             QVERIFY(haveSameSettings(session().scenario(), asked));
+            QCOMPARE(session().store().run().value_or(RunRow()).samples, 5000);
             m_window->saveSettings();
             openWindow();
             QCOMPARE(scenario(), asked);
@@ -261,6 +262,23 @@ private slots:
         QVERIFY2(barText().contains("no training"), qPrintable(barText()));
         choose("MLP 196-64-10");
         QCOMPARE(scenario(), trained);
+    }
+
+    void anotherTransformerKeepsTheGpuAndTheGlobalBatch() {
+        choose("Llama 3 8B");
+        choose("A100 80");
+        click("Fixed global batch");
+        choose("Llama 3 70B");
+        QVERIFY2(barText().contains("A100") && barText().contains("fixed global batch 256"),
+            qPrintable(barText()));
+    }
+
+    void aServerIsComparedWithTheClusterThatWasShown() {
+        for (const char* entry : {"ResNet-50", "8 workers", "Parameter server"})
+            choose(entry);
+        const Scenario oneNode = scenario();
+        choose("16 workers");
+        QCOMPARE(edits().current().baseline.value_or(Baseline()).scenario, oneNode);
     }
 
     void variantsFromWhatIfFollowTheSetup() {

@@ -65,6 +65,9 @@ std::optional<ScenarioRequest> withChoiceUndone(
     const int workers = before.scenario().cluster.workers;
     if (workers == chosen.scenario().cluster.workers)
         return withSettingUndone(before, chosen, current);
+    // Without support for nodes, an architecture has their fast link only while it fits into one.
+    if (chosen.scenario().cluster.gpusPerNode && !spansRacks(chosen.architecture()))
+        return before;
     const ScenarioRequest undone = chosen.settled().withWorkers(workers);
     const Scenario other = undone.adapted().scenario;
     if (!haveSameRacks(other, current))

@@ -137,6 +137,8 @@ std::optional<QString> whyNoFactor(
             .arg(gibibyteText(excess->neededBytes));
     if (facts.other.isPending)
         return QString();
+    if (!baseline.value && facts.scenario.cluster.emulate != baseline.scenario.cluster.emulate)
+        return HeadlineText::tr("A measured time is not compared with an emulated one.");
     if (!baseline.value)
         return HeadlineText::tr("The baseline has no result yet, so there is no factor.");
     if (facts.own.isApproximate || facts.other.isApproximate)

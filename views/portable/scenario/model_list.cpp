@@ -3,6 +3,7 @@
 
 #include "engine/scenario/adaptation/model_adaptation.h"
 #include "engine/scenario/presets/cluster_links.h"
+#include "engine/scenario/presets/gpus.h"
 #include "engine/scenario/presets/transformer_presets.h"
 #include "engine/scenario/presets/workload_presets.h"
 
@@ -25,7 +26,8 @@ std::vector<std::vector<int>> shallowLayers(const Scenario& scenario) {
     return {{inputs, outputs}, {inputs, 32, outputs}, {inputs, 64, 64, outputs}};
 }
 
-/// `next` with the workers and the network that the user has set in `own`, if it can run with them.
+/// `next` with the workers, GPU, global batch and network that the user has set in `own`, if it can
+/// run with them.
 ScenarioRequest withChosenCluster(const ScenarioRequest& next, const ScenarioRequest& own) {
     const ClusterSettings &chosen = own.scenario().cluster, &usual = own.origin().cluster;
     const auto ifValid = [](const ScenarioRequest& changed, const ScenarioRequest& otherwise) {
@@ -36,6 +38,13 @@ ScenarioRequest withChosenCluster(const ScenarioRequest& next, const ScenarioReq
     if (own.isEdited("cluster.workers")) {
         values.cluster.workers = chosen.workers;
         result = ifValid(next.withValues(values, {"cluster.workers"}), next);
+    }
+    if (values.model.transformer && own.scenario().model.transformer) {
+        if (const GpuPreset* gpu = gpuPresetOf(chosen);
+            gpu && (gpu != gpuPresetOf(usual) || own.isEdited("cluster.gpu.flops")))
+            result = ifValid(
+                result.withValues(withGpu(result.scenario(), *gpu), {"cluster.gpu.flops"}), result);
+        result = ifValid(result.withGlobalBatch(own.fixedGlobalBatch()), result);
     }
     constexpr const char* networkPath = "cluster.between_racks.bandwidth_bits_per_s";
     if (networkSpeed(chosen) == networkSpeed(usual) && !own.isEdited(networkPath))

@@ -65,14 +65,14 @@ QString comparisonRemarks(
                         scenario.training.accumulationSteps == other.training.accumulationSteps
                             ? batch(other)
                             : globalBatchText(other));
-    else if (isDivided)
+    else if (isDivided && !splitsModel(scenario.architecture.kind))
         text += CurvesNoteText::tr("The global batch of %1 leaves %2 per worker, against %3.")
                     .arg(batch(scenario), batch(scenario, scenario.cluster.workers),
                         batch(other, other.cluster.workers));
     else if (other.cluster.workers != scenario.cluster.workers)
         text += CurvesNoteText::tr("The global batch is %1 in both.").arg(batch(scenario));
     for (const Slider moved : {Slider::Bandwidth, Slider::Latency})
-        if (moved != cursor.axis
+        if (moved != cursor.axis && !(cursor.compared && !cursor.compared->note.isEmpty())
             && sliderValue(moved, own.setup) != sliderValue(moved, baseline.setup)) {
             text += u' ' + noEffectSentence(moved, scenario);
             break;
