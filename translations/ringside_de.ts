@@ -10918,17 +10918,6 @@
         <source>begins as soon as one worker is ready</source>
         <translation>beginnt, sobald ein Worker fertig ist</translation>
     </message>
-    <message numerus="yes">
-        <source>sum of %n fresh gradient(s)</source>
-        <translation>
-            <numerusform>Summe aus %n frischen Gradienten</numerusform>
-            <numerusform>Summe aus %n frischen Gradienten</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>; late: %1</source>
-        <translation>; zu spät: %1</translation>
-    </message>
     <message>
         <source>a synchronous run ends when a worker dies</source>
         <translation>ein synchroner Lauf endet, wenn ein Worker stirbt</translation>
@@ -11057,13 +11046,6 @@
     <message>
         <source>allreduce complete</source>
         <translation>Allreduce abgeschlossen</translation>
-    </message>
-    <message numerus="yes">
-        <source>sum of %n fresh gradient(s) and %1 stale</source>
-        <translation>
-            <numerusform>Summe aus %n frischen Gradienten und %1 veralteten</numerusform>
-            <numerusform>Summe aus %n frischen Gradienten und %1 veralteten</numerusform>
-        </translation>
     </message>
     <message>
         <source>reducing</source>
@@ -11980,10 +11962,6 @@
         <translation>frischer Gradient</translation>
     </message>
     <message>
-        <source>; %1 workers miss it</source>
-        <translation>; %1 Worker fehlen</translation>
-    </message>
-    <message>
         <source>No global sum</source>
         <translation>Keine Gesamtsumme</translation>
     </message>
@@ -12046,6 +12024,22 @@
     <message>
         <source>Local steps</source>
         <translation>Lokale Schritte</translation>
+    </message>
+    <message>
+        <source>%1 fresh</source>
+        <translation>%1 frisch</translation>
+    </message>
+    <message>
+        <source>%1 stale</source>
+        <translation>%1 veraltet</translation>
+    </message>
+    <message>
+        <source>%1 skipped</source>
+        <translation>%1 ausgelassen</translation>
+    </message>
+    <message>
+        <source>contributions are %1</source>
+        <translation>Beiträge: %1</translation>
     </message>
 </context>
 <context>
@@ -19544,10 +19538,6 @@ Kreuz: verworfen. Unterstrichen: Ergebnis verworfen. Getönte Spalte: volle Rund
         <translation>Zeitleiste</translation>
     </message>
     <message>
-        <source>Contributions</source>
-        <translation>Beiträge</translation>
-    </message>
-    <message>
         <source>Charts</source>
         <translation>Diagramme</translation>
     </message>
@@ -19560,8 +19550,12 @@ Kreuz: verworfen. Unterstrichen: Ergebnis verworfen. Getönte Spalte: volle Rund
         <translation>Details</translation>
     </message>
     <message>
-        <source>Show the timeline, the contributions and the playback bar (F9)</source>
-        <translation>Zeitleiste, Beiträge und Wiedergabeleiste anzeigen (F9)</translation>
+        <source>Show the timeline and the playback bar (F9)</source>
+        <translation>Zeitleiste und Wiedergabeleiste anzeigen (F9)</translation>
+    </message>
+    <message>
+        <source>Workers</source>
+        <translation>Worker</translation>
     </message>
 </context>
 <context>
@@ -21100,43 +21094,6 @@ bei %2</translation>
     </message>
 </context>
 <context>
-    <name>ringside::WaitingStrip</name>
-    <message>
-        <source>Share of the time spent waiting</source>
-        <translation>Anteil der Wartezeit</translation>
-    </message>
-    <message>
-        <source>Longest
-waits</source>
-        <translation>Längstes
-Warten</translation>
-    </message>
-    <message>
-        <source>median</source>
-        <translation>Median</translation>
-    </message>
-    <message>
-        <source>%1 (straggler)</source>
-        <translation>%1 (Straggler)</translation>
-    </message>
-    <message>
-        <source>frozen</source>
-        <translation>steht</translation>
-    </message>
-    <message>
-        <source>dead</source>
-        <translation>tot</translation>
-    </message>
-    <message>
-        <source>Waiting</source>
-        <translation>Warten</translation>
-    </message>
-    <message>
-        <source>Click to see what each worker waits for.</source>
-        <translation>Ein Klick zeigt, worauf jeder Worker wartet.</translation>
-    </message>
-</context>
-<context>
     <name>ringside::WhatIfChart</name>
     <message>
         <source>Pin axis</source>
@@ -21195,6 +21152,92 @@ Warten</translation>
     <message>
         <source>Message</source>
         <translation>Meldung</translation>
+    </message>
+</context>
+<context>
+    <name>ringside::WorkerPanel</name>
+    <message>
+        <source>Waiting and contributions per worker</source>
+        <translation>Wartezeit und Beiträge pro Worker</translation>
+    </message>
+    <message>
+        <source>median</source>
+        <translation>Median</translation>
+    </message>
+    <message>
+        <source>Waiting per worker</source>
+        <translation>Wartezeit pro Worker</translation>
+    </message>
+    <message>
+        <source>Waited</source>
+        <translation>Wartezeit</translation>
+    </message>
+    <message>
+        <source>Waited in %1 of training</source>
+        <translation>Wartezeit in %1 Training</translation>
+    </message>
+    <message>
+        <source>Waited in %1</source>
+        <translation>Wartezeit in %1</translation>
+    </message>
+    <message>
+        <source>Waited in %1 after the change</source>
+        <translation>Wartezeit in %1 nach der Änderung</translation>
+    </message>
+    <message>
+        <source>%1 (straggler)</source>
+        <translation>%1 (Straggler)</translation>
+    </message>
+    <message>
+        <source>%1, simulated: %2</source>
+        <translation>%1, simuliert: %2</translation>
+    </message>
+    <message>
+        <source>staleness %1</source>
+        <translation>Staleness %1</translation>
+    </message>
+    <message>
+        <source>Click to see what each worker waits for.</source>
+        <translation>Ein Klick zeigt, worauf jeder Worker wartet.</translation>
+    </message>
+    <message>
+        <source>Replay, up to %1</source>
+        <translation>Wiedergabe bis %1</translation>
+    </message>
+    <message>
+        <source>Up to %1</source>
+        <translation>Bis %1</translation>
+    </message>
+    <message>
+        <source>fresh</source>
+        <translation>frisch</translation>
+    </message>
+    <message>
+        <source>stale</source>
+        <translation>veraltet</translation>
+    </message>
+    <message>
+        <source>skipped</source>
+        <translation>ausgelassen</translation>
+    </message>
+    <message>
+        <source>up to %1</source>
+        <translation>bis %1</translation>
+    </message>
+    <message>
+        <source>baseline</source>
+        <translation>Vergleichsbasis</translation>
+    </message>
+</context>
+<context>
+    <name>ringside::WorkerWaits</name>
+    <message>
+        <source>frozen</source>
+        <translation>eingefroren</translation>
+    </message>
+    <message>
+        <source>dead</source>
+        <translation>tot</translation>
     </message>
 </context>
 <context>

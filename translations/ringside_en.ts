@@ -256,20 +256,6 @@
 <context>
     <name>StageText</name>
     <message numerus="yes">
-        <source>sum of %n fresh gradient(s)</source>
-        <translation>
-            <numerusform>sum of %n fresh gradient</numerusform>
-            <numerusform>sum of %n fresh gradients</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>sum of %n fresh gradient(s) and %1 stale</source>
-        <translation>
-            <numerusform>sum of %n fresh gradient and %1 stale</numerusform>
-            <numerusform>sum of %n fresh gradients and %1 stale</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>each worker sends to the one %n rank(s) ahead</source>
         <translation>
             <numerusform>each worker sends to the one %n rank ahead</numerusform>

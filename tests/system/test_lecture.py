@@ -185,7 +185,8 @@ class Lecture(unittest.TestCase):
         self.shows("untuned")  # the picture moves when the price arrives
         self.rest_on(1, 1)
         self.click_in_popover("Freeze")
-        self.until(lambda: re.match(r"W0: 100 ?.%; W1: frozen", self.gui.ask("describe", "WaitingStrip")))
+        self.until(lambda: re.search(r"in (\S+\s\S+) after.*\sW0: \1\sW1: frozen",
+                                     self.gui.ask("describe", "WorkerPanel")))
         self.click_in_popover("Resume")
         pointer.press("Escape")
         self.assertFalse(self.gui.ask("locate", "ClusterControls"))

@@ -1,6 +1,6 @@
 ringside_depends(engine/advice engine/base engine/catalog engine/data engine/import engine/lesson engine/library
   engine/prediction engine/record engine/results engine/scenario engine/sweep engine/trace views/advice views/charts views/code
-  views/compare views/contributions views/explain views/explore views/export views/figure views/hall views/help views/inspector
+  views/compare views/explain views/explore views/export views/figure views/hall views/help views/inspector
   views/lesson views/lessonpage views/library views/machines views/page views/playback views/portable views/runs
   views/scenario views/session views/setup views/stage views/sweep views/theme views/timeline views/widgets
   views/words)

@@ -1,11 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/window/run_page.h"
 
+#include "engine/scenario/workload.h"
 #include "views/charts/chart_column.h"
-#include "views/charts/waiting_strip.h"
+#include "views/charts/worker_panel.h"
 #include "views/code/source_panel.h"
-#include "views/contributions/contribution_panel.h"
-#include "views/contributions/contribution_view.h"
 #include "views/playback/lens_player.h"
 #include "views/playback/playback_bar.h"
 #include "views/portable/moment/stage_words.h"
@@ -25,6 +24,7 @@
 #include <QSplitter>
 
 #include <algorithm>
+#include <tuple>
 #include <utility>
 
 namespace ringside {
@@ -39,15 +39,13 @@ RunPage::RunPage(Workbench& bench)
     : m_bench(bench)
     , m_animation(new StageView)
     , m_timeline(new TimelineView(bench.navigator))
-    , m_contributions(new ContributionPanel(bench.navigator))
     , m_charts(new ChartColumn(bench.results))
     , m_source(new SourcePanel)
-    , m_waiting(new WaitingStrip)
+    , m_workers(new WorkerPanel(bench.results, bench.navigator))
     , m_playback(new PlaybackBar(bench.navigator))
     , m_status(new StatusStrip(bench.results, bench.navigator))
     , m_columns(new QSplitter)
     , m_rows(new QSplitter(Qt::Vertical))
-    , m_details(new QSplitter)
     , m_side(new QSplitter(Qt::Vertical))
     , m_rowsScroll(new QScrollArea)
     , m_area(new EnlargeArea(m_columns)) {
@@ -58,7 +56,7 @@ RunPage::RunPage(Workbench& bench)
     bench.displayProviders[Tab::Run] = [this] {
         DisplayedRun run = m_bench.shownRun();
         run.timelineSteps = m_timeline->shownSteps();
-        run.contributions = &m_contributions->view()->rows();
+        run.contributions = &m_workers->contributions();
         return std::vector{run};
     };
 }
@@ -96,7 +94,7 @@ void RunPage::makeDetailsButton() {
     m_detailsAction->setShortcut(QKeySequence(Qt::Key_F9));
     auto* button = new QPushButton(m_detailsAction->text());
     button->setObjectName(QStringLiteral("compact"));
-    button->setToolTip(tr("Show the timeline, the contributions and the playback bar (F9)"));
+    button->setToolTip(tr("Show the timeline and the playback bar (F9)"));
     button->setFocusPolicy(Qt::TabFocus); // after a click, Space still pauses
     button->setCheckable(true);
     button->setChecked(true);
@@ -134,8 +132,6 @@ void RunPage::placePlayback() {
 /// The animation's key leaves out what the displayed phase does not have.
 void RunPage::showPhase() {
     const RunStore& store = m_bench.session.store();
-    m_waiting->setFigure(m_bench.results.waiting(), store.scenario().cluster.workers,
-        store.phases()[store.phaseOf(m_bench.results.step())].disruptions);
     const RunTotalsPointer& totals = m_bench.results.totals();
     const std::size_t index = store.phaseOf(m_bench.results.step());
     QStringList absent;
@@ -156,10 +152,8 @@ void RunPage::showPhase() {
 }
 
 void RunPage::arrange() {
-    m_details->addWidget(enlargeablePanel(m_timeline));
-    m_details->addWidget(enlargeablePanel(m_contributions));
     m_rows->addWidget(enlargeablePanel(m_animation));
-    m_rows->addWidget(m_details);
+    m_rows->addWidget(enlargeablePanel(m_timeline));
     m_rowsScroll->setWidget(m_rows);
     m_rowsScroll->setWidgetResizable(true);
     m_rowsScroll->setFrameShape(QFrame::NoFrame);
@@ -170,13 +164,18 @@ void RunPage::arrange() {
     m_pictureColumn->setSpacing(runPageGap);
     m_pictureColumn->addWidget(m_rowsScroll, 1);
     m_pictureColumn->addWidget(m_playback);
-    m_pictureColumn->addWidget(m_waiting);
     m_columns->addWidget(picture);
     m_side->addWidget(enlargeablePanel(m_source));
     m_side->addWidget(m_charts);
     m_side->widget(0)->hide();
-    m_columns->addWidget(m_side);
-    for (QSplitter* splitter : {m_columns, m_rows, m_details, m_side}) {
+    auto* results = new QWidget;
+    auto* resultColumn = new QVBoxLayout(results);
+    resultColumn->setContentsMargins({});
+    resultColumn->setSpacing(runPageGap);
+    resultColumn->addWidget(m_workers, 0, Qt::AlignTop);
+    resultColumn->addWidget(m_side, 1);
+    m_columns->addWidget(results);
+    for (QSplitter* splitter : {m_columns, m_rows, m_side}) {
         splitter->setHandleWidth(runPageGap);
         splitter->setChildrenCollapsible(false);
         connect(splitter, &QSplitter::splitterMoved, this, &RunPage::saveSplits);
@@ -196,7 +195,6 @@ void RunPage::connectViews() {
     m_animation->setShowsScale(false);
     m_animation->setSelection(&m_bench.selection);
     m_timeline->setSelection(&m_bench.selection);
-    m_contributions->view()->setSelection(&m_bench.selection);
     m_charts->setOpenCharts(m_bench.settings.openCharts());
     connect(m_charts, &ChartColumn::openChartsChanged, this,
         [this] { m_bench.settings.openCharts = m_charts->openCharts(); });
@@ -204,9 +202,8 @@ void RunPage::connectViews() {
     baselines->setEntries([this] { return baselineEntries(m_bench.setup.current()); });
     connect(baselines, &BaselineButton::chosen, &m_bench.setup, &SetupEdits::setBaseline);
     connect(&m_bench.results, &RunResults::changed, this, &RunPage::showPhase);
-    connect(&m_bench.session, &Session::stallProgressed, this, &RunPage::showPhase);
     connect(m_status, &StatusStrip::priceWanted, m_charts, &ChartColumn::openPrice);
-    connect(m_waiting, &WaitingStrip::clicked, this,
+    connect(m_workers, &WorkerPanel::clicked, this,
         [this] { m_charts->showChart(ChartKind::Waiting); });
     const LensPlayer* player = m_bench.navigator->player();
     const auto showStep = [this] { m_bench.results.setStep(m_bench.shownRun().step); };
@@ -219,9 +216,8 @@ void RunPage::connectViews() {
     Appearance& appearance = m_bench.appearance;
     appearance.dress(m_animation);
     appearance.dress(m_timeline);
-    appearance.dress(m_contributions->view());
     appearance.dress(m_charts);
-    appearance.dress(m_waiting);
+    appearance.dress(m_workers);
     appearance.dress(m_source);
     appearance.dress(m_playback);
     appearance.dress(m_status->calculation());
@@ -233,8 +229,8 @@ void RunPage::addCommands(QMenu* menu) {
     m_bench.menus.unlisted->addAction(m_detailsAction);
     menu->addMenu(m_charts->chooser());
     QMenu* panels = menu->addMenu(tr("&Panels"));
-    const std::pair<QString, QString> optional[]{{"timeline", tr("Timeline")},
-        {"contributions", tr("Contributions")}, {"charts", tr("Charts")}};
+    const std::pair<QString, QString> optional[]{
+        {"timeline", tr("Timeline")}, {"workers", tr("Workers")}, {"charts", tr("Charts")}};
     for (const auto& [id, title] : optional) {
         QAction* action = panels->addAction(title);
         action->setCheckable(true);
@@ -245,7 +241,7 @@ void RunPage::addCommands(QMenu* menu) {
             m_bench.settings.hiddenPanels = shown ? hidden : hidden << id;
             m_area->restore();
             showPanels();
-            if (shown && id != "charts")
+            if (shown && id == "timeline")
                 setShowsDetails(true);
         });
     }
@@ -259,15 +255,7 @@ void RunPage::addCommands(QMenu* menu) {
 
 void RunPage::showPanels() {
     const QStringList hidden = m_bench.settings.hiddenPanels();
-    const bool isEagerRun = isEager(m_bench.session.scenario().architecture.kind);
-    const bool contributionsShown
-        = showsDetails() && !hidden.contains("contributions") && isEagerRun;
-    const bool timelineShown = showsDetails() && !hidden.contains("timeline");
-    if (!isEagerRun && m_area->currentWidget() == m_contributions->parentWidget())
-        m_area->restore();
-    m_details->widget(0)->setVisible(timelineShown);
-    m_details->widget(1)->setVisible(contributionsShown);
-    m_details->setVisible(timelineShown || contributionsShown);
+    m_rows->widget(1)->setVisible(showsDetails() && !hidden.contains("timeline"));
     const bool sourceShown = m_bench.session.scenario().python && !m_presenting;
     if (!sourceShown && m_area->currentWidget() == m_source->parentWidget())
         m_area->restore();
@@ -278,38 +266,37 @@ void RunPage::showPanels() {
     const bool chartsShown = m_presenting || !hidden.contains("charts");
     m_charts->setVisible(chartsShown);
     m_side->setVisible(sourceShown || chartsShown);
+    const bool workersShown = m_presenting || !hidden.contains("workers");
+    m_workers->setVisible(workersShown);
+    m_columns->widget(1)->setVisible(workersShown || sourceShown || chartsShown);
     fitRows();
 }
 
-/// In a small page, the panels below the animation keep a readable size and are scrolled to.
+/// In a small page, the timeline keeps a readable size and is scrolled to.
 void RunPage::fitRows() {
     const int em
         = fontInfo().pixelSize() * (m_presenting ? 7 : 10) / 10; // its type fits the screen
-    const bool isLow = isVisible() && height() < 38 * em;
-    const bool isStacked = isVisible() && width() < 78 * em && !m_details->widget(0)->isHidden()
-        && !m_details->widget(1)->isHidden();
-    const bool scrolls = (isLow || isStacked) && !m_details->isHidden();
+    const bool scrolls = isVisible() && height() < 38 * em && !m_rows->widget(1)->isHidden();
     const int panelHeight = 15 * em;
     const int nextTitleHeight = 3 * em; // shows that more follows
-    const int animationHeight = isLow
-        ? std::max(panelHeight,
-            m_area->contentsRect().height() - nextTitleHeight - m_waiting->sizeHint().height()
-                - m_playback->sizeHint().height() - 2 * runPageGap)
-        : 22 * em;
-    m_details->setOrientation(isStacked ? Qt::Vertical : Qt::Horizontal);
+    const int available = m_area->contentsRect().height();
+    const int animationHeight = std::max(
+        panelHeight, available - nextTitleHeight - m_playback->sizeHint().height() - runPageGap);
     m_rows->widget(0)->setMinimumHeight(scrolls ? animationHeight : 0);
-    for (const int index : {0, 1})
-        m_details->widget(index)->setMinimumHeight(scrolls ? panelHeight : 0);
+    m_rows->widget(1)->setMinimumHeight(scrolls ? panelHeight : 0);
+    const bool hasTwoPanelsBelow = !m_side->widget(0)->isHidden()
+        || supports(m_bench.session.scenario(), Capability::GpuCosts);
+    m_workers->setHeightLimit(height() * (hasTwoPanelsBelow ? 20 : 42) / 100);
 }
 
-/// Splits are stored as fractions, so they suit any window size.
+/// Splits are stored as fractions, so they suit any window size. The third one is unused.
 void RunPage::applySplits() {
     const QVariantList saved = m_bench.settings.splits();
-    const std::pair<QSplitter*, double> defaults[]{
-        {m_columns, m_side->widget(0)->isHidden() ? 0.62 : 0.54}, {m_rows, 0.65}, {m_details, 0.48},
-        {m_side, 0.63}};
-    for (int index = 0; const auto& [splitter, fallback] : defaults) {
-        const double chosen = saved.value(index++).toDouble();
+    const std::tuple<QSplitter*, int, double> defaults[]{
+        {m_columns, 0, m_side->widget(0)->isHidden() ? 0.56 : 0.54}, {m_rows, 1, 0.65},
+        {m_side, 3, 0.63}};
+    for (const auto& [splitter, index, fallback] : defaults) {
+        const double chosen = saved.value(index).toDouble();
         constexpr int total = 10000; // above any screen size, so QSplitter scales both parts
         const int first = qRound(total * (chosen > 0 && chosen < 1 ? chosen : fallback));
         splitter->setSizes({first, total - first});
@@ -317,13 +304,13 @@ void RunPage::applySplits() {
 }
 
 void RunPage::saveSplits() {
-    QVariantList fractions;
-    for (const QSplitter* splitter : {m_columns, m_rows, m_details, m_side}) {
+    const auto fraction = [this](const QSplitter* splitter, int index) {
         const QList<int> sizes = splitter->sizes();
-        fractions << (sizes.contains(0) ? m_bench.settings.splits().value(fractions.size(), 0.0)
-                                        : double(sizes[0]) / (sizes[0] + sizes[1]));
-    }
-    m_bench.settings.splits = fractions;
+        return sizes.contains(0) ? m_bench.settings.splits().value(index).toDouble()
+                                 : double(sizes[0]) / (sizes[0] + sizes[1]);
+    };
+    m_bench.settings.splits
+        = QVariantList{fraction(m_columns, 0), fraction(m_rows, 1), 0.0, fraction(m_side, 3)};
 }
 
 void RunPage::changeEvent(QEvent* event) {

@@ -10,17 +10,16 @@ class QSplitter;
 namespace ringside {
 
 class ChartColumn;
-class ContributionPanel;
 class EnlargeArea;
 class PlaybackBar;
 class SourcePanel;
 class StageView;
 class StatusStrip;
 class TimelineView;
-class WaitingStrip;
+class WorkerPanel;
 
-/// The Run tab: the headline above the animation, each worker's waiting and the charts. *Details*
-/// adds the timeline, the contributions and the playback bar below the animation.
+/// The Run tab: the headline above the animation, the worker panel and the charts. *Details*
+/// adds the timeline and the playback bar below the animation.
 class RunPage : public QWidget {
     Q_OBJECT
 public:
@@ -65,13 +64,12 @@ private:
     Workbench& m_bench;
     StageView* m_animation;
     TimelineView* m_timeline;
-    ContributionPanel* m_contributions;
     ChartColumn* m_charts;
     SourcePanel* m_source;
-    WaitingStrip* m_waiting;
+    WorkerPanel* m_workers;
     PlaybackBar* m_playback;
     StatusStrip* m_status;
-    QSplitter *m_columns, *m_rows, *m_details, *m_side;
+    QSplitter *m_columns, *m_rows, *m_side;
     QScrollArea* m_rowsScroll;
     EnlargeArea* m_area;
     QWidget* m_controls = new QWidget(this);

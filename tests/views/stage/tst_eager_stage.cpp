@@ -99,7 +99,7 @@ private slots:
         QVERIFY(before.nodes[0].contribution == Contribution::Pending);
         QVERIFY(sum.nodes[0].contribution == Contribution::Fresh);
         QVERIFY(sum.nodes[1].contribution == Contribution::Skipped);
-        QVERIFY2(sum.headline.contains("late: W1"), qPrintable(sum.headline));
+        QVERIFY2(sum.headline.contains("1 fresh, 1 skipped"), qPrintable(sum.headline));
         QCOMPARE(sum.nodes[0].buffer, QStringLiteral("sent: fresh"));
         QCOMPARE(sum.nodes[1].buffer, QStringLiteral("sent: nothing"));
         QVERIFY2(sum.nodes[1].detail.contains("late"), qPrintable(sum.nodes[1].detail));

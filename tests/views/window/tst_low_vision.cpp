@@ -6,8 +6,7 @@
 #include "tests/support/open_file.h"
 #include "tests/support/window_tour.h"
 #include "views/charts/chart_column.h"
-#include "views/charts/waiting_strip.h"
-#include "views/contributions/contribution_view.h"
+#include "views/charts/worker_panel.h"
 #include "views/figure/chart_panel.h"
 #include "views/lesson/lesson_window.h"
 #include "views/portable/lesson/prepared_lesson.h"
@@ -54,7 +53,7 @@ class LowVisionTest : public QObject {
         m_window->show();
         QVERIFY(QTest::qWaitForWindowActive(m_window.get()));
         openAndWait(m_window->session(), m_folder.filePath("eager.ringside"));
-        QTRY_VERIFY(!find<WaitingStrip>()->cells().empty());
+        QTRY_VERIFY(find<WorkerPanel>()->waits().elapsed > 0);
         m_window->bench().player->setShown(false); // stops the animation
     }
     template <typename Widget>
@@ -154,8 +153,8 @@ private slots:
         QFETCH(QSize, size);
         setSystemFont(pointsOf(fontPixels));
         start(size);
-        QWidgetList unseen{find<StageView>(), find<TimelineView>(), find<ContributionView>(),
-            chart(ChartKind::EpochTime), find<WaitingStrip>(), chart(ChartKind::Accuracy)};
+        QWidgetList unseen{find<StageView>(), find<TimelineView>(), chart(ChartKind::EpochTime),
+            find<WorkerPanel>(), chart(ChartKind::Accuracy)};
         tabThrough([&](QWidget* focused) {
             if (isFullyVisible(focused) || fontPixels > 26) // panels then exceed the page
                 unseen.removeAll(focused);

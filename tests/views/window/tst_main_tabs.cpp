@@ -7,8 +7,7 @@
 #include "tests/support/window_tour.h"
 #include "tests/support/word_meter.h"
 #include "views/charts/chart_column.h"
-#include "views/charts/waiting_strip.h"
-#include "views/contributions/contribution_view.h"
+#include "views/charts/worker_panel.h"
 #include "views/figure/chart_panel.h"
 #include "views/figure/figure_chart.h"
 #include "views/playback/playback_bar.h"
@@ -53,7 +52,7 @@ class MainTabsTest : public QObject {
     void openEagerRun() {
         start();
         openAndWait(m_window->session(), m_folder.filePath("eager.ringside"));
-        QTRY_COMPARE(find<WaitingStrip>()->cells().size(), 8U);
+        QTRY_VERIFY(find<WorkerPanel>()->waits().elapsed > 0);
     }
     template <typename Widget>
     Widget* find() const {
@@ -61,8 +60,8 @@ class MainTabsTest : public QObject {
     }
     ChartPanel* chart(ChartKind kind) const { return find<ChartColumn>()->panel(kind); }
     QWidgetList panels() const {
-        return {find<StageView>(), find<TimelineView>(), find<ContributionView>(),
-            chart(ChartKind::EpochTime), chart(ChartKind::Accuracy)};
+        return {find<StageView>(), find<TimelineView>(), chart(ChartKind::EpochTime),
+            chart(ChartKind::Accuracy)};
     }
     static bool fullyVisible(const QWidget* widget) {
         return widget->visibleRegion().boundingRect() == widget->rect();
@@ -93,7 +92,7 @@ private slots:
         openEagerRun();
         QTRY_VERIFY(std::ranges::all_of(panels(), fullyVisible));
         QTRY_VERIFY(chart(ChartKind::EpochTime)->chart().plotArea().height() >= 180);
-        const QString rows = paintedText(find<WaitingStrip>());
+        const QString rows = paintedText(find<WorkerPanel>());
         for (int worker = 0; worker < 8; ++worker)
             QVERIFY2(rows.contains(QString("W%1 ").arg(worker)), qPrintable(rows));
     }
@@ -122,7 +121,7 @@ private slots:
 
     void causesAppearInTheEnlargedChart() {
         openEagerRun();
-        QTest::mouseClick(find<WaitingStrip>(), Qt::LeftButton);
+        QTest::mouseClick(find<WorkerPanel>(), Qt::LeftButton);
         ChartPanel* waiting = chart(ChartKind::Waiting);
         QTRY_COMPARE(waiting->figure().bars.rows.size(), 8);
         QVERIFY(!paintedText(waiting).contains("link"));
@@ -165,13 +164,13 @@ private slots:
             waitForLayout(100);
             QList<QRect> rects;
             for (const QWidget* panel : QWidgetList{find<SetupBar>(), find<StatusStrip>(),
-                     find<WaitingStrip>(), chart(ChartKind::EpochTime), chart(ChartKind::Accuracy)})
+                     find<WorkerPanel>(), chart(ChartKind::EpochTime), chart(ChartKind::Accuracy)})
                 rects << QRect(panel->mapTo(m_window.get(), QPoint()), panel->size());
             return rects;
         };
         const QList<QRect> before = places();
         QTest::keyClick(m_window.get(), Qt::Key_F9);
-        QVERIFY(!find<TimelineView>()->isVisible() && !find<ContributionView>()->isVisible());
+        QVERIFY(!find<TimelineView>()->isVisible());
         QCOMPARE(places(), before);
         QTest::keyClick(m_window.get(), Qt::Key_F9);
         QVERIFY(find<TimelineView>()->isVisible());
@@ -191,7 +190,7 @@ private slots:
         waitForLayout(100);
         QVERIFY(!m_window->tabs().drawer().geometry().intersects(
             find<RunPage>()->parentWidget()->geometry()));
-        QVERIFY(fullyVisible(chart(ChartKind::EpochTime)) && fullyVisible(find<WaitingStrip>()));
+        QVERIFY(fullyVisible(chart(ChartKind::EpochTime)) && fullyVisible(find<WorkerPanel>()));
     }
 
     void savedChartsBecomeTabs() {
@@ -206,7 +205,7 @@ private slots:
     void theMainChartStartsWithThreeCurves() {
         start();
         QTRY_COMPARE(chart(ChartKind::EpochTime)->figure().series.size(), 3U);
-        QVERIFY(!find<ContributionView>()->isVisible()); // a ring has no late gradients
+        QVERIFY(find<WorkerPanel>()->lastRound() < 0); // a ring has no late gradients
     }
 
     void everyPanelEnlargesAndReturns() {
@@ -242,7 +241,7 @@ private slots:
         const FigureChart& plot = chart(ChartKind::EpochTime)->chart();
         m_window->part<Presentation>().set(true);
         QTRY_COMPARE(plot.textPixels(), 18.0);
-        QTRY_VERIFY(fullyVisible(find<SetupBar>()) && fullyVisible(find<WaitingStrip>()));
+        QTRY_VERIFY(fullyVisible(find<SetupBar>()) && fullyVisible(find<WorkerPanel>()));
         QVERIFY(!chart(ChartKind::Waiting)->isVisible() && !find<TimelineView>()->isVisible());
         QTRY_COMPARE(m_window->size(), QSize(1280, 720));
         m_window->part<Presentation>().set(false);
@@ -253,7 +252,7 @@ private slots:
     void savedSplitsScaleWithTheWindow() {
         start();
         auto* columns
-            = qobject_cast<QSplitter*>(find<ChartColumn>()->parentWidget()->parentWidget());
+            = qobject_cast<QSplitter*>(find<WorkerPanel>()->parentWidget()->parentWidget());
         columns->setSizes({600, 600});
         emit columns->splitterMoved(600, 1);
         m_window->saveSettings();

@@ -90,13 +90,14 @@ private:
         describe(node, held);
     }
 
+    /// As in ContributionCell, a fresh gradient counts even if stale ones come with it.
     void setContribution(NodeFrame& node) const {
         const SendBuffers::Taken* in = taken(node.rank);
-        node.staleness = in && !in->ages.empty() ? in->ages.front() : 0;
-        node.contribution = !in                ? Contribution::Pending
-            : in->ages.empty()                 ? Contribution::Skipped
-            : in->fresh && node.staleness == 0 ? Contribution::Fresh
-                                               : Contribution::Stale;
+        node.staleness = in && !in->fresh && !in->ages.empty() ? in->ages.front() : 0;
+        node.contribution = !in ? Contribution::Pending
+            : in->ages.empty()  ? Contribution::Skipped
+            : in->fresh         ? Contribution::Fresh
+                                : Contribution::Stale;
     }
 
     QString role(Rank rank) const {
@@ -191,24 +192,15 @@ private:
                   .arg(living());
     }
     QString during() const {
-        int fresh = 0, aged = 0;
-        QStringList late;
-        for (const NodeFrame& node : m_frame.nodes)
-            if (const SendBuffers::Taken* in = taken(node.rank)) {
-                const auto onTime = static_cast<int>(std::ranges::count(in->ages, 0));
-                fresh += onTime;
-                aged += static_cast<int>(in->ages.size()) - onTime;
-                if (!in->fresh)
-                    late << name(node.rank);
-            }
-        QString words = aged == 0
-            ? StageText::tr("sum of %n fresh gradient(s)", nullptr, fresh)
-            : StageText::tr("sum of %n fresh gradient(s) and %1 stale", nullptr, fresh).arg(aged);
-        if (late.size() > 2)
-            words += StageText::tr("; %1 workers miss it").arg(late.size());
-        else if (!late.isEmpty())
-            words += StageText::tr("; late: %1").arg(late.join(QStringLiteral(", ")));
-        return words;
+        QStringList counts;
+        for (const auto& [contribution, text] :
+            {std::pair{Contribution::Fresh, StageText::tr("%1 fresh")},
+                {Contribution::Stale, StageText::tr("%1 stale")},
+                {Contribution::Skipped, StageText::tr("%1 skipped")}})
+            if (const auto workers = std::ranges::count(
+                    m_frame.nodes, std::optional(contribution), &NodeFrame::contribution))
+                counts << text.arg(workers);
+        return StageText::tr("contributions are %1").arg(counts.join(QStringLiteral(", ")));
     }
 
     StageFrame& m_frame;

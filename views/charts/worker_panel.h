@@ -1,0 +1,75 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "views/charts/worker_waits.h"
+#include "views/portable/moment/contribution_rows.h"
+#include "views/portable/theme/theme.h"
+
+#include <QFrame>
+
+#include <optional>
+#include <utility>
+#include <vector>
+
+namespace ringside {
+
+class RunNavigator;
+
+/// One row per worker, with the time that it has waited and, for eager-SGD, its contributions.
+/// The times follow the training, whereas the contributions follow the animation.
+class WorkerPanel : public QFrame {
+    Q_OBJECT
+public:
+    /// With the staleness of a stale contribution.
+    using RoundMark = std::pair<Contribution, int>;
+
+    /// Both outlive it.
+    WorkerPanel(const RunResults& results, const RunNavigator* navigator);
+
+    void setTheme(const Theme& theme);
+    /// It exceeds this height only to show three rows.
+    void setHeightLimit(int pixels);
+    const WorkerWaits::Values& waits() const { return m_waits.values(); }
+    const ContributionRows& contributions() const { return m_contributions; }
+    /// All workers if they fit; otherwise those that differ most, and then the median.
+    std::vector<WorkerWait> rows() const;
+    /// The round of the last column; negative if there are no marks.
+    Step lastRound() const;
+    /// noRank gives the median. A dead worker has none.
+    std::optional<RoundMark> mark(Rank worker, Step round) const;
+
+    QSize sizeHint() const override;
+    QSize minimumSizeHint() const override { return sizeHint(); }
+
+signals:
+    void clicked();
+    void visibilityChanged(bool visible);
+
+protected:
+    void mousePressEvent(QMouseEvent* /*event*/) override { emit clicked(); }
+    void keyPressEvent(QKeyEvent* event) override;
+    bool event(QEvent* event) override;
+    void paintEvent(QPaintEvent* event) override;
+
+private:
+    struct Columns;
+
+    int rowCount() const;
+    QString description() const;
+    /// From the longest wording to the shortest.
+    QStringList waitHeadings() const;
+    QString waitText(double seconds) const;
+    Columns columns(const std::vector<WorkerWait>& shown) const;
+    void paintHeadings(QPainter& painter, const Columns& at) const;
+    void paintRow(QPainter& painter, const Columns& at, const WorkerWait& row) const;
+    void paintKey(QPainter& painter, const Columns& at) const;
+
+    const RunResults& m_results;
+    const RunNavigator* m_navigator;
+    WorkerWaits m_waits;
+    ContributionRows m_contributions;
+    Theme m_theme = Theme::light();
+    int m_heightLimit = 0;
+};
+
+} // namespace ringside
