@@ -11750,8 +11750,8 @@
         <translation>ausgelassen</translation>
     </message>
     <message>
-        <source>In this sum</source>
-        <translation>In dieser Summe</translation>
+        <source>sum over 1 to %1 workers</source>
+        <translation>Summe über 1 bis %1 Worker</translation>
     </message>
     <message>
         <source>waited so far</source>
@@ -14256,8 +14256,8 @@ Kein einzelner Worker war Letzter.</translation>
 %2 % Rechnen, %3 % Senden oder Empfangen, %4 % Aktualisieren, %5 % Warten</translation>
     </message>
     <message>
-        <source>Dark: computing. Blue: sending, or a server receiving. Yellow: waiting.</source>
-        <translation>Dunkel: rechnet. Blau: sendet, oder ein Server empfängt. Gelb: wartet.</translation>
+        <source>Grey: computing. Blue: sending, or a server receiving. Yellow: waiting.</source>
+        <translation>Grau: rechnet. Blau: sendet, oder ein Server empfängt. Gelb: wartet.</translation>
     </message>
     <message>
         <source>Click a wait to see whom the node waits for. Scroll to zoom, drag to pan, double-click to reset.</source>

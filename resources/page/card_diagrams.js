@@ -12,10 +12,10 @@ const barOf = ([x, y, w, h], margin = 0.17) => [x, y + margin * h, w, (1 - 2 * m
 /**
  * @param {CardArea} area
  * @param {number[]} rect
- * @param {number} [opacity]
+ * @param {string} shade
  */
-function fillPart({ pen, k, text }, [x, y, w, h], opacity = 1) {
-  if (w > 0.3) pen.fill(box(x, y, w, h, Math.min(2.5 * k, w / 2, h / 2)), text, opacity);
+function fillPart({ pen, k }, [x, y, w, h], shade) {
+  if (w > 0.3) pen.fill(box(x, y, w, h, Math.min(2.5 * k, w / 2, h / 2)), shade);
 }
 
 /**
@@ -24,21 +24,28 @@ function fillPart({ pen, k, text }, [x, y, w, h], opacity = 1) {
  * @param {number} done
  */
 function paintProgress(area, [x, y, w, h], done) {
-  fillPart(area, [x, y, w, h], 0.2);
-  fillPart(area, [x, y, w * clamp(done, 0, 1), h]);
+  fillPart(area, [x, y, w, h], ink('panel'));
+  fillPart(area, [x, y, w * clamp(done, 0, 1), h], ink('neutral'));
+}
+
+/**
+ * @param {Pen} pen
+ * @param {number} count
+ * @param {number} all
+ * @param {number[]} cell centre x, centre y, width, height, scale
+ */
+function paintSumCount(pen, count, all, [x, y, w, h, k]) {
+  if (count && all <= symbols.maxCountedSum && h >= 0.8 * MIN_TEXT)
+    paintFitted(pen, String(count), [x, y, Math.min(15 * k, 0.8 * h), w], sumColours(count, all)[1], 'center');
 }
 
 /** @param {CardArea} area */
-function paintStacks({ pen, k, rect, look: { numbers: [all, ...stacks] } }) {
-  const [x, y, w, h] = rect, count = stacks.length, gap = (count > 4 ? 1.5 : 4) * k;
-  const width = Math.min((count === 1 ? 2.2 : count === 2 ? 1.4 : 0.9) * h, (w + gap) / count - gap);
-  if (width >= 0.3 * h) {
-    stacks.forEach((slices, i) => paintStack(pen, slices, all, [x + w / 2 + (i - (count - 1) / 2) * (width + gap), y + h / 2, width, h]));
-    return;
-  }
-  const [, top, , height] = barOf(rect), pitch = (w - 4 * k) / count, slice = (height - 4 * k) / all;
-  pen.fill(box(x, top, w, height, 2.5 * k), ink('paper'));
-  pen.fill(stacks.map((slices, i) => box(x + 2 * k + i * pitch, top + height - 2 * k - slices * slice, 0.8 * pitch, slices * slice)).join(''), ink('slice'));
+function paintStacks(area) {
+  const [all, ...stacks] = area.look.numbers, [x, y, w, h] = barOf(area.rect, 0.08), pitch = w / stacks.length, gap = Math.min(area.k, 0.1 * pitch);
+  stacks.forEach((count, i) => {
+    fillPart(area, [x + i * pitch + gap, y, pitch - 2 * gap, h], sumColours(count, all)[0]);
+    paintSumCount(area.pen, count, all, [x + (i + 0.5) * pitch, y + h / 2, pitch - 2 * gap, h, area.k]);
+  });
 }
 
 /** @param {CardArea} area */
@@ -57,6 +64,51 @@ function paintResidual(area) {
     if (words) paintFitted(pen, i ? (lost ? say.dropped : say.residual) : say.gradient, [x, y + (i + 0.5) * h / 2, 10.5 * k, words - 2 * k], text);
     paintProgress(area, [x + words, y + i * h / 2 + 2 * k, w - words, h / 2 - 4 * k], amount / 1000);
   });
+}
+
+/**
+ * @param {Pen} pen
+ * @param {number[]} place centre x, centre y, diameter, inner radius in diameters, scale
+ * @param {NodeLook} look
+ */
+function paintSectors(pen, [x, y, d, inner, k], { diagram, numbers, activity, done }) {
+  const { outer } = symbols.round;
+  /** @type {(radius: number, turns: number) => number[]} */
+  const point = (radius, turns) => [x + radius * d * Math.sin(2 * Math.PI * turns), y - radius * d * Math.cos(2 * Math.PI * turns)];
+  /** @type {(cell: number, cells: number, part: number, shade: string) => void} */
+  const fillCell = (cell, cells, part, shade) => {
+    const gap = cells > 1 ? Math.min(symbols.round.gap / 2, 0.15 / cells) : 0, length = (1 / cells - gap) * part, steps = Math.ceil(64 * length);
+    const arc = (/** @type {number} */ radius) => Array.from({ length: steps + 1 }, (_, i) => point(radius, cell / cells + gap / 2 + length * i / steps));
+    if (steps) pen.fill(poly([...arc(outer), ...arc(inner).reverse()]) + 'z', shade);
+  };
+  if (diagram === 's') {
+    const [all, ...stacks] = numbers, size = (outer - inner) * d;
+    stacks.forEach((count, i) => {
+      fillCell(i, stacks.length, 1, sumColours(count, all)[0]);
+      paintSumCount(pen, count, all, [...point((outer + inner) / 2, (i + 0.5) / stacks.length), size, size, k]);
+    });
+    return;
+  }
+  const progress = diagram === 't' ? (numbers[2] + (activity === 0 ? done : 0)) / numbers[1] : diagram === 'b' ? numbers[0] / 1000 : done;
+  const cells = diagram === 't' && numbers[1] <= 16 ? numbers[1] : 1;
+  for (let cell = 0; cell < cells; ++cell) {
+    fillCell(cell, cells, 1, ink('panel'));
+    fillCell(cell, cells, clamp(progress * cells - cell, 0, 1), ink('neutral'));
+  }
+}
+
+/**
+ * The sectors of a round worker, with its name in the centre.
+ * @param {CardArea} area
+ */
+function paintRoundDiagram({ pen, look, k, text, rect: [left, top, d] }) {
+  const sizes = symbols.round, x = left + d / 2, y = top + d / 2, step = sizes.line * d, style = symbols.activities[look.activity];
+  const waits = style.fill === 'waiting', wide = look.diagram === 's' && !waits, inner = wide ? sizes.inner : sizes.thinInner;
+  if (look.diagram) paintSectors(pen, [x, y, d, inner, k], look);
+  if (look.diagram !== 'p' || look.activity !== 0) paintSymbol(pen, style.icon, x, y - Math.max(step, 10), sizes.icon * d);
+  [look.name, look.name.slice(1)].some(name => paintFitted(pen, name, [x, y, sizes.name * d, 2 * inner * d], text, 'center'));
+  const note = look.diagram === 't' && !waits ? String(look.numbers[0]) : look.note;
+  if (!wide && step >= MIN_TEXT) paintFitted(pen, note, [x, y + step, sizes.note * d, 1.6 * inner * d], text, 'center', false);
 }
 
 /**

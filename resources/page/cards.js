@@ -2,7 +2,7 @@
 // A node of the animation, as views/stage/node_card.cpp draws it.
 
 /**
- * @typedef {[number[], number, number, number[]]} CardPlace rectangle, style, scale, metrics
+ * @typedef {[number[], number, number, number[], number[]]} CardPlace rectangle, style, scale, metrics, rectangle of its contribution
  * @typedef {object} NodeLook
  * @property {string} name
  * @property {boolean} server
@@ -18,7 +18,7 @@
  * @property {number[]} numbers of the diagram
  */
 
-const FULL_CARD = 0, WORDS_CARD = 2, DOT_CARD = 3;
+const FULL_CARD = 0, ROUND_CARD = 2, WORDS_CARD = 3, DOT_CARD = 4;
 const MIN_TEXT = 14; // pixels
 
 /**
@@ -39,23 +39,24 @@ function paintFitted(pen, text, [x, y, wanted, room], textColour, align = 'start
 }
 
 /**
- * The fill, the band of a node that also communicates, and the outline of a straggler.
+ * The fill, the band (if 0: the rim) of a node that also communicates, and the outline of a straggler.
  * @param {Pen} pen
  * @param {number[]} rect
  * @param {number[]} sizes corner radius, band, scale
  * @param {NodeLook} look
  */
 function paintBody(pen, [x, y, w, h], [radius, band, k], look) {
-  const { fill: fillName } = symbols.activities[look.activity], out = 3.75 * k, outline = outlineOf(fillName);
+  const { fill: fillName } = symbols.activities[look.activity], out = 3.4 * k, outline = outlineOf(fillName);
   pen.fill(box(x, y, w, h, radius), ink(fillName));
   if (fillName === 'inactive') pen.stroke(box(x, y, w, h, radius), ink('link'), 1.2 * k);
-  else if (look.flags & COMMUNICATES) {
+  else if (look.flags & COMMUNICATES && band) {
     const top = y + h - band, inset = band < radius ? radius - Math.sqrt(radius ** 2 - (radius - band) ** 2) : 0, r = f(radius);
     pen.fill(`M${f(x + inset)} ${f(top)}V${f(Math.max(top, y + h - radius))}A${r} ${r} 0 0 0 ${f(x + radius)} ${f(y + h)}H${f(x + w - radius)}`
       + `A${r} ${r} 0 0 0 ${f(x + w - inset)} ${f(Math.max(top, y + h - radius))}V${f(top)}z`, ink('sending'));
   }
-  if (outline) pen.stroke(box(x + 0.6 * k, y + 0.6 * k, w - 1.2 * k, h - 1.2 * k, radius - 0.6 * k), outline, 1.2 * k);
-  if (look.flags & CULPRIT) pen.stroke(box(x - out, y - out, w + 2 * out, h + 2 * out, radius + out), ink('straggler'), 3.5 * k);
+  if (outline) pen.stroke(box(x + 0.6 * k, y + 0.6 * k, w - 1.2 * k, h - 1.2 * k, radius - 0.6 * k), outline, k);
+  if (look.flags & COMMUNICATES && !band && fillName !== 'inactive' && fillName !== 'sending-card') pen.stroke(box(x, y, w, h, radius), ink('sending'), 2.5 * k);
+  if (look.flags & CULPRIT) pen.stroke(box(x - out, y - out, w + 2 * out, h + 2 * out, radius + out), ink('straggler'), 2.8 * k);
 }
 
 /**
@@ -79,6 +80,11 @@ function paintDot(pen, rect, look, named) {
 function paintCard(pen, [rect, style, k, metrics], look) {
   if (style === DOT_CARD) { paintDot(pen, rect, look, false); return; }
   const [x, y, w, h] = rect, activity = symbols.activities[look.activity], text = ink(activity.text);
+  if (style === ROUND_CARD) {
+    paintBody(pen, rect, [w / 2, 0, k], look);
+    paintRoundDiagram({ pen, look, k, text, rect });
+    return;
+  }
   const [padding, nameLine, titleLine, diagramTop, name, note, title, icon, band] = metrics.map(size => size * k);
   const left = x + padding, inner = w - 2 * padding, room = inner - icon - 2 * k;
   paintBody(pen, rect, [look.server ? 3 * k : padding, band, k], look);
@@ -98,9 +104,14 @@ function paintCard(pen, [rect, style, k, metrics], look) {
  * @param {number} width of the picture
  */
 function paintPills(pen, [[x, y, w, h], style, scale], look, width) {
-  const k = Math.max(0.85, scale * (style === FULL_CARD ? 1 : 0.85)), small = style >= WORDS_CARD;
-  const pill = (/** @type {string} */ text, /** @type {number} */ middle, /** @type {boolean} */ straggler) =>
-    paintPill(pen, text, [x + w / 2, middle, Math.max(MIN_TEXT, (straggler ? 11.5 : 10) * k), width], straggler);
+  const k = Math.max(0.85, scale * (style === FULL_CARD || style === ROUND_CARD ? 1 : 0.85)), small = style >= WORDS_CARD;
+  const pill = (/** @type {string} */ text, /** @type {number} */ middle, /** @type {boolean} */ straggler) => {
+    const size = Math.max(MIN_TEXT, (straggler ? 11.5 : 10) * k), half = widthOf(text, size, true) / 2 + 0.7 * size;
+    const offset = x + w / 2 - width / 2, reach = 0.58 * w + half;
+    const beside = style === ROUND_CARD && Math.abs(offset) >= w && Math.abs(offset) + reach + half <= width / 2;
+    const centre = beside ? [x + w / 2 + Math.sign(offset) * reach, y + h / 2 + (straggler ? -0.7 : 0.7) * size] : [x + w / 2, middle];
+    paintPill(pen, text, [...centre, size, width], straggler);
+  };
   if (look.badge) pill(style === DOT_CARD ? `${look.name} ${look.badge}` : look.badge, small && y < 14 * k ? y + h + 11 * k : y - (small ? 9 : 6) * k, true);
   if (look.footer && !small) pill(look.footer, y + h + 5 * k, false);
 }
@@ -115,6 +126,6 @@ function paintPill(pen, text, [x, y, size, width], straggler) {
   const high = 1.25 * size, wide = widthOf(text, size, true) + high;
   const left = clamp(x - wide / 2, 0, width - wide), shape = box(left, y - high / 2, wide, high, high / 2);
   pen.fill(shape, ink(straggler ? 'straggler' : 'panel'));
-  if (!straggler) pen.stroke(shape, ink('secondary'));
+  if (!straggler) pen.stroke(shape, ink('link'));
   pen.text(text, left + wide / 2, y, size, ink(straggler ? 'on-straggler' : 'text'), true, 'center');
 }

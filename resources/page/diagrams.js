@@ -20,7 +20,7 @@ let drawnSteps = null;
  */
 function shadeColours(id, shade) {
   if (id !== 'schedule') return [[soft('hue', 0.25), soft('hue', 0.6), ink('ink'), ink('hue')][shade], ink('text')];
-  return [['pale-slice', 'slice'], ['secondary', 'panel'], ['computing', 'on-computing'], ['sending', 'on-sending']][shade].map(ink);
+  return [['forward', 'text'], ['secondary', 'panel'], ['computing', 'on-computing'], ['sending', 'on-sending']][shade].map(ink);
 }
 
 /**

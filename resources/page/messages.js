@@ -5,7 +5,7 @@
  * @typedef {{from: number, to: number, tree: number, mark: number, compressed: number, label: string, bytes: number, slices: number,
  *   start: number, first: number, end: number}} Message
  * @typedef {{x: number, y: number, dx: number, dy: number, length: number}} Lane
- * @typedef {{message: Message, x: number, y: number, dx: number, dy: number, radius: number, width: number, count: number}} PlacedMark
+ * @typedef {{message: Message, x: number, y: number, dx: number, dy: number, radius: number, travelled: number, count: number}} PlacedMark
  * @typedef {{paths: Map<number, Lane>, trunks: Lane[], cards: CardPlace[], markScale: number, dotRadius: number,
  *   k: number, twoWay: boolean, mesh: boolean, labels: boolean}} MessageLayout
  * @typedef {{messages: Message[], largest: number, stackHeight: number,
@@ -20,16 +20,10 @@ const laneOf = ({ from, to, tree }) => from * 1024 + to + tree * 1048576;
 
 /**
  * @param {PlacedMark} mark
- * @param {{dx: number, dy: number}} lane
- */
-const reachAlong = (mark, lane) => mark.radius * (Math.abs(lane.dx) > Math.abs(lane.dy) ? mark.width : 1);
-
-/**
- * @param {PlacedMark} mark
  * @param {Lane} lane
  * @param {number} distance
  */
-const moveAlong = (mark, { x, y, dx, dy }, distance) => Object.assign(mark, { x: x + dx * distance, y: y + dy * distance, dx, dy });
+const moveAlong = (mark, { x, y, dx, dy }, distance) => Object.assign(mark, { x: x + dx * distance, y: y + dy * distance, dx, dy, travelled: distance });
 
 /**
  * A message crosses its worker's link at full speed, and spends the rest of its time queued on the server's trunk.
@@ -45,11 +39,12 @@ function placeInStar(mark, { lane, position, moving }, { run }, layout) {
     && sign * (message.end - other.end || own - i) > 0).length;
   const alone = message.first - message.start + message.bytes * run.secondsPerByte;
   const unqueued = run.secondsPerByte ? clamp(alone / (message.end - message.start), 1e-3, 1) : 1;
-  const reach = reachAlong(mark, trunk) + 1, pitch = Math.min(2 * reach, (trunk.length - reach) / run.workers);
+  const reach = mark.radius + 1, pitch = Math.min(2 * reach, (trunk.length - reach) / run.workers);
   const fromWorker = Math.min(1, (inbound ? position : 1 - position) / unqueued);
   const fromServer = reach + Math.max((1 - fromWorker) * (all - reach - mark.radius), ahead * pitch);
   if (fromServer > trunk.length) { moveAlong(mark, lane, inbound ? all - fromServer : fromServer - trunk.length); return; }
   moveAlong(mark, trunk, trunk.length - fromServer);
+  if (!inbound) Object.assign(mark, { dx: -trunk.dx, dy: -trunk.dy, travelled: fromServer });
   if (layout.twoWay) Object.assign(mark, { x: mark.x + sign * trunk.dy * (mark.radius + 1), y: mark.y - sign * trunk.dx * (mark.radius + 1) });
 }
 
@@ -61,7 +56,7 @@ function separate(marks) {
   for (let pass = 0; pass < 12; ++pass)
     marks.forEach((a, i) => marks.slice(i + 1).forEach(b => {
       const dy = b.y - a.y, dx = Math.abs(b.x - a.x) + Math.abs(dy) < 0.01 ? 0.01 : b.x - a.x;
-      const clearance = Math.max(Math.abs(dx) / (a.radius * a.width + b.radius * b.width + 2), Math.abs(dy) / (a.radius + b.radius + 2));
+      const clearance = Math.max(Math.abs(dx) / (a.radius + b.radius + 2), Math.abs(dy) / (a.radius + b.radius + 2));
       const push = Math.max(0, 1 / clearance - 1) / 2;
       Object.assign(a, { x: a.x - push * dx, y: a.y - push * dy });
       Object.assign(b, { x: b.x + push * dx, y: b.y + push * dy });
@@ -82,9 +77,8 @@ function marksAt(round, t, layout) {
     const lane = layout.paths.get(laneOf(message)), control = message.mark === TRIANGLE;
     if (!lane) continue;
     const position = (t - message.start) / (message.end - message.start);
-    const radius = crowd ? layout.dotRadius : (control ? 8 : 16) * layout.markScale;
-    const width = crowd || control || message.compressed ? 1 : 0.9 + 0.55 * Math.min(1, message.bytes / gradientBytes);
-    const mark = { message, x: 0, y: 0, dx: 0, dy: 0, radius, width, count: 1 }, inset = Math.min(reachAlong(mark, lane), lane.length / 3);
+    const radius = crowd ? layout.dotRadius : (control ? 8 : 16 * (0.8 + 0.2 * Math.min(1, message.bytes / gradientBytes))) * layout.markScale;
+    const mark = { message, x: 0, y: 0, dx: 0, dy: 0, radius, travelled: 0, count: 1 }, inset = Math.min(radius, lane.length / 3);
     if (layout.trunks.length) placeInStar(mark, { lane, position, moving }, round, layout);
     else moveAlong(mark, lane, inset + (lane.length - 2 * inset) * position);
     const sum = crowd ? bundles.get(lane) : null;
@@ -103,8 +97,27 @@ function marksAt(round, t, layout) {
  * @param {MessageRound} round
  * @param {boolean} labelled
  */
-function paintMessage(pen, { message, x, y, dx, dy, radius, width }, round, labelled) {
-  const h = 2 * radius, w = width * h, tile = (/** @type {number} */ wide, /** @type {number} */ high) => box(x - wide / 2, y - high / 2, wide, high, 0.2 * high);
+function paintMessage(pen, { message, x, y, radius }, round, labelled) {
+  const h = 2 * radius, { label, mark } = message;
+  if (mark === TRIANGLE) paintSymbol(pen, symbols.control, x, y, h);
+  else if (message.compressed) {
+    paintSymbol(pen, symbols.compressed, x, y, h);
+    pen.fill(disc(x, y, radius * Math.sqrt(message.bytes / Math.max(round.largest, round.run.gradientBytes))), ink('sending'));
+  } else if (message.slices && label[0] === 'c') paintSymbol(pen, symbols.message, x, y, h, label.slice(1));
+  else if (mark === SQUARE) paintSymbol(pen, symbols.weights, x, y, h, labelled ? label : 'w');
+  else paintSymbol(pen, symbols.message, x, y, h, labelled ? label : '');
+}
+
+/**
+ * @param {Pen} pen
+ * @param {{x: number, y: number, dx: number, dy: number, radius: number, travelled: number}} mark
+ */
+function paintTail(pen, { x, y, dx, dy, radius, travelled }) {
+  const length = Math.min(travelled, symbols.tail[0] * radius), half = symbols.tail[1] * radius;
+  if (length > radius) pen.fill(poly([[x - dy * half, y + dx * half], [x + dy * half, y - dx * half], [x - dx * length, y - dy * length]]) + 'z', ink('tail'));
+}
+
+/** @type {number} */ wide, /** @type {number} */ high) => box(x - wide / 2, y - high / 2, wide, high, 0.2 * high);
   if (message.mark === TRIANGLE) { paintSymbol(pen, symbols.control, x, y, h); return; }
   pen.fill(tile(w + 0.1 * h, 1.1 * h), ink('panel'));
   pen.fill(tile(w, h), ink('sending'));
@@ -126,15 +139,12 @@ function paintMessage(pen, { message, x, y, dx, dy, radius, width }, round, labe
  * @param {MessageRound} round
  * @param {number} t
  * @param {MessageLayout} layout
- * @param {boolean} paused marks grow an arrow head
  */
-function paintMarks(pen, round, t, layout, paused) {
-  const { marks, crowd } = marksAt(round, t, layout), { k } = layout;
+function paintMarks(pen, round, t, layout) {
+  const { marks, crowd } = marksAt(round, t, layout);
+  if (marks.length <= 64) for (const mark of marks) if (mark.message.mark !== TRIANGLE) paintTail(pen, mark);
   for (const mark of marks) {
-    const { x, y, dx, dy, radius } = mark, reach = reachAlong(mark, mark) + 4 * k, a = x + dx * reach, b = y + dy * reach;
-    if (crowd) { pen.fill(disc(x, y, radius), ink('sending')); continue; }
-    if (paused && !layout.trunks.length)
-      pen.stroke(poly([[a - dy * 5 * k, b + dx * 5 * k], [a + dx * 5 * k, b + dy * 5 * k], [a + dy * 5 * k, b - dx * 5 * k]]), ink('text'), 2 * k);
-    paintMessage(pen, mark, round, layout.labels);
+    if (crowd) pen.fill(disc(mark.x, mark.y, mark.radius), ink('sending'));
+    else paintMessage(pen, mark, round, layout.labels);
   }
 }

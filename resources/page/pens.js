@@ -86,7 +86,7 @@ const box = (x, y, w, h, r = 0) => r
 
 let colour = {}; // of the run that is being drawn
 const inks = ['window', 'border', 'track', 'ink', 'culprit', 'culprit-ink', 'grid', 'hue', 'computing-outline', 'sending-outline', 'waiting-outline',
-  ...page.symbols.inks];
+  'sending-card-outline', ...page.symbols.inks];
 function coloursOf(element) {
   const style = getComputedStyle(element);
   return Object.fromEntries(inks.map(name => [name, style.getPropertyValue('--' + name).trim()]));

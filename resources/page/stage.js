@@ -24,16 +24,8 @@ function paintLinks(pen, round, t, layout) {
     for (const { d, far } of layout.links) pen.stroke(d, far ? colour.secondary : colour.link, (far ? 1.6 : 8) * k);
   } else pen.stroke(quiet, soft('secondary', texture ? 0.12 : many ? 0.25 : 0.4), texture ? 0.6 : (layout.ring ? 3 : many || (layout.ports.length && !layout.trunks.length) ? 0.8 : 2) * k);
   for (const trunk of layout.trunks) pen.stroke(trunk.d, colour.link, 7 * k);
-  if (layout.ring && round.run.workers > 2 && layout.markScale >= 0.6) {
-    let signs = '';
-    for (const { from, to, x, y, dx, dy, length } of layout.links) if (length > 26 * k && to === (from + 1) % round.run.workers) {
-      const a = x + dx * (length / 2 + 6 * k), b = y + dy * (length / 2 + 6 * k), l = 12 * k, s = 7 * k;
-      signs += poly([[a - dx * l - dy * s, b - dy * l + dx * s], [a, b], [a - dx * l + dy * s, b - dy * l - dx * s]]) + 'z';
-    }
-    if (signs) pen.fill(signs, colour.link);
-  }
   if (texture || layout.grid?.dense) return;
-  const busy = new Set(), trunks = new Set(), thickest = layout.ring ? 6 : many ? 1.4 : 3.5;
+  const busy = new Set(), trunks = new Set(), thickest = layout.ring ? 3 : many ? 1.4 : 2;
   for (const message of round.messages) {
     const path = layout.paths.get(laneOf(message));
     if (t < message.start || t >= message.end || message.control || !path || (layout.grid && path.far)) continue;
@@ -41,7 +33,7 @@ function paintLinks(pen, round, t, layout) {
     if (layout.trunks.length) trunks.add(layout.trunks[Math.max(message.from, message.to) - round.run.workers].d);
   }
   for (const [paths, width] of [[busy, thickest], [trunks, 7]])
-    if (paths.size) pen.stroke([...paths].join(''), soft('sending', many ? 0.4 : 1), width * k);
+    if (paths.size) pen.stroke([...paths].join(''), soft('sending', 0.4), width * k);
 }
 
 /** One large figure: the wait so far, else the hop or the rule, else the traffic. */
@@ -49,20 +41,22 @@ function paintCentre(pen, round, t, { inMiddle, middle: [x, y, w, h], frameScale
   const head = inForce(round.heads, t), [, number, caption] = round.run.traffic;
   if (!inMiddle || !head) return;
   const [figure, words] = head.since !== undefined ? [duration(t - head.since), say.waited] : head.hop ? [head.hop, head.phase] : [number, number && caption];
-  paintFitted(pen, figure, [x + w / 2, y + h / 2 - 9 * k, 20 * k, w], colour.text, 'center');
+  [20, 15].some(size => paintFitted(pen, figure, [x + w / 2, y + h / 2 - 9 * k, size * k, w], colour.text, 'center'));
   paintFitted(pen, words, [x + w / 2, y + h / 2 + 14.5 * k, 15 * k, w], colour.text, 'center', false);
 }
 
-/** The tray of eager-SGD. */
-function paintInset(pen, looks, { inset, frameScale: k }) {
-  if (!inset) return;
-  const [x, y, w, h] = inset.box;
-  pen.fill(box(x, y, w, h, 8 * k), soft('track', 0.5));
-  paintFitted(pen, inset.heading, [x + w / 2, y + 10.5 * k, 12 * k, w - 16 * k], colour.secondary, 'center');
-  inset.centres.forEach(([a, b], node) => {
-    const { activity, contribution, staleness, name } = looks[node];
-    if (activity !== DEAD) paintContribution(pen, Math.max(0, contribution - 1), staleness, [a, b, inset.size]);
-    if (inset.named) pen.text(name, a, b + inset.size / 2 + 7.5 * k, 11.5 * k, colour.text, true, 'center');
+/** The key to the shades of the sectors, inside a ring. */
+function paintSumScale(pen, { sumScale: [x, y, w, h], sumKey: [{ symbol, text }], frameScale: k }) {
+  if (!w) return;
+  paintSymbol(pen, symbol, x + w / 2, y + 0.15 * h, 0.3 * h);
+  paintFitted(pen, text, [x + w / 2, y + 0.65 * h, 12 * k, w], colour.secondary, 'center', false);
+}
+
+/** What each worker adds to a partial allreduce. */
+function paintContributions(pen, looks, { cards }) {
+  looks.forEach(({ activity, contribution, staleness }, node) => {
+    const [x, y, size] = cards[node][4];
+    if (activity !== DEAD && contribution > 1) paintContribution(pen, contribution - 1, staleness, [x + size / 2, y + size / 2, size]);
   });
 }
 
@@ -120,7 +114,7 @@ function paintTrees(pen, run, looks, { trees, disc: r, middle: [x, y, w, h], fra
 }
 
 /** `over`: the run has ended. Returns what the nodes show. */
-function paintStage(pen, round, t, layout, paused, over) {
+function paintStage(pen, round, t, layout, over) {
   const { run } = round, finished = look => over && look.activity !== DEAD ? { ...look, activity: 3, note: '', diagram: '' } : look;
   const looks = run.names.map((_, node) => finished({ ...run.nodeAt(round, node, t), title: layout.grid && layout.grid.titles[node] }));
   if (layout.captions) for (const shape of shapesAt(round, t, layout)) paintShape(pen, shape);
@@ -128,8 +122,8 @@ function paintStage(pen, round, t, layout, paused, over) {
     paintRacks(pen, run, layout);
     paintLinks(pen, round, t, layout);
     if (layout.racks.length && layout.middle[2]) paintRackWords(pen, run, layout);
-    paintInset(pen, looks, layout);
-    paintMarks(pen, round, t, layout, paused);
+    if (!looks.some(look => look.activity === DEAD)) paintSumScale(pen, layout);
+    paintMarks(pen, round, t, layout);
     paintTrees(pen, run, looks, layout);
   }
   paintCuts(pen, round, t, layout);
@@ -137,6 +131,7 @@ function paintStage(pen, round, t, layout, paused, over) {
   layout.cards.forEach((card, node) => paintCard(pen, card, looks[node]));
   if (layout.captions) paintNotes(pen, looks, layout);
   else layout.cards.forEach((card, node) => paintPills(pen, card, looks[node], layout.w));
+  paintContributions(pen, looks, layout);
   if (run.pointed >= 0) paintPointer(pen, layout.cards[run.pointed]);
   return looks;
 }

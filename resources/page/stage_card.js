@@ -67,7 +67,7 @@ class Stage {
     colour = this.run.colours;
     context.scale(scale, scale);
     context.translate(side, edge);
-    const looks = paintStage(new CanvasPen(context), round, t, this.layout, !playing, over);
+    const looks = paintStage(new CanvasPen(context), round, t, this.layout, over);
     for (const [activity, entry] of this.transient) entry.hidden = !looks.some(look => look.activity === activity);
     setText(this.head, this.title(round, t, over));
     describeImage(this.canvas, `${say.stage}. ${this.head.textContent}.`);
@@ -80,7 +80,7 @@ class Stage {
   print() {
     const { round, t, over } = this.now(), pen = new SvgPen(this.layout.width, this.layout.height, -side, -edge);
     colour = this.run.colours;
-    paintStage(pen, round, t, this.layout, true, over);
+    paintStage(pen, round, t, this.layout, over);
     return [this.picture, pen];
   }
   /** What is seen, in sentences. */

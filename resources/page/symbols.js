@@ -8,7 +8,11 @@
  * @typedef {{fill: string, text: string, icon: Sign, entry: KeyEntry}} ActivityStyle
  */
 
-/** @type {{inks: string[], activities: ActivityStyle[], contributions: KeyEntry[], control: Sign, cut: KeyEntry}} */
+/**
+ * @type {{inks: string[], activities: ActivityStyle[], contributions: KeyEntry[], freshAndStale: Sign, cut: KeyEntry,
+ *   control: Sign, message: Sign, weights: Sign, compressed: Sign, tail: number[], sums: string[][], maxCountedSum: number,
+ *   round: Record<string, number>}}
+ */
 const symbols = page.symbols;
 
 /** @param {string} name */
@@ -48,29 +52,18 @@ function paintSymbol(pen, symbol, x, y, height, label = symbol.label) {
  * @param {number[]} place centre x, centre y, size
  */
 function paintContribution(pen, kind, staleness, [x, y, size]) {
-  const label = staleness <= 0 || kind === 0 || kind === 3 ? '' : staleness > 99 ? '+' : '+' + staleness;
-  paintSymbol(pen, symbols.contributions[kind].symbol, x, y, size, label);
+  const label = staleness <= 0 || kind === 0 || kind === 3 ? '' : staleness > 99 ? '+' : String(staleness);
+  paintSymbol(pen, kind === 1 && label ? symbols.freshAndStale : symbols.contributions[kind].symbol, x, y, size, label);
 }
 
 /**
- * A chunk with one slice for each summed gradient, as stackSymbol() in views/portable/theme/symbols.h.
- * @param {Pen} pen
+ * The fill and the text colour of a sum, as sumInk() in views/portable/theme/symbols.h.
  * @param {number} count
- * @param {number} all slices of a complete sum
- * @param {number[]} place centre x, centre y, width, height
+ * @param {number} all gradients of a complete sum
  */
-function paintStack(pen, count, all, [x, y, w, h]) {
-  pen.fill(box(x - w / 2, y - h / 2, w, h, Math.min(0.1 * h, w / 2)), ink('paper'));
-  if (count >= all) {
-    const inner = Math.max(0.05 * h, w - 0.1 * h), { icon } = symbols.activities[3];
-    pen.fill(box(x - inner / 2, y - 0.45 * h, inner, 0.9 * h, Math.min(0.07 * h, inner / 2)), ink('slice'));
-    paintSymbol(pen, { ...icon, shapes: icon.shapes.map(shape => ({ ...shape, ink: 'paper' })) }, x, y, 0.66 * Math.min(h, w));
-    return;
-  }
-  const pitch = 0.78 * h / all, half = w / 2 - Math.min(0.11 * h, w / 6), bottom = y + 0.39 * h, block = Math.max(count * pitch, 0.05 * h);
-  const slices = all > 8 ? [box(x - half, bottom - block, 2 * half, block)]
-    : Array.from({ length: count }, (_, i) => box(x - half, bottom - (i + 0.74) * pitch, 2 * half, 0.74 * pitch));
-  if (count > 0) pen.fill(slices.join(''), ink('slice'));
+function sumColours(count, all) {
+  const last = symbols.sums.length - 1;
+  return (count ? symbols.sums[count >= all ? last : Math.floor(last * (count - 1) / (all - 1))] : ['panel', 'text']).map(ink);
 }
 
 /** @param {KeyEntry} entry */

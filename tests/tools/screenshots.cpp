@@ -63,7 +63,6 @@ void saveStages(const QString& folder) {
                 for (int i = 0; i < 5; ++i) {
                     player.seek(0.12 + 0.185 * i);
                     view->setMoment(player.moment(), player.badge());
-                    view->setPaused(i == 4);
                     saveScreenshot(*view, folder + "/stage-" + name + QStringLiteral("-%1").arg(i));
                 }
                 if (one.workers == 4 && size.width() > 600) {

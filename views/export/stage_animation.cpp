@@ -228,7 +228,6 @@ void StageAnimation::paintPanel(
         m_scenario, m_rounds[moment.round].slice, m_rounds[moment.round].index, *m_annotator);
     StageCaption caption;
     caption.badge = moment.badge;
-    caption.paused = m_style.stopsOnly;
     stage.paintGround(painter);
     stage.paintMoment(painter, content(number), caption);
     if (!m_timeline)

@@ -4,6 +4,7 @@
 #include "views/figure/figure_chart.h"
 #include "views/figure/figure_fit.h"
 #include "views/figure/figure_overlay.h"
+#include "views/portable/theme/symbols.h"
 #include "views/theme/fill_painter.h"
 #include "views/theme/straggler_mark.h"
 
@@ -194,9 +195,9 @@ QColor barColour(BarFill fill, const Theme& theme, const QColor& hue) {
     case BarFill::Computing:
         return computing;
     case BarFill::Forward:
-        return blend(computing, QColor(0xC9D8E8), 0.58F);
+        return colorOf(Ink::Forward, theme);
     case BarFill::WeightGradient:
-        return blend(computing, QColor(0xC9D8E8), 0.28F);
+        return colorOf(Ink::Neutral, theme);
     case BarFill::Sending:
         return theme.fill(NodeState::Send);
     case BarFill::SendingPale:

@@ -3,18 +3,21 @@
 
 #include "views/portable/moment/stage_words.h"
 
+#include <QPainterPath>
+
 #include <algorithm>
+#include <cmath>
+#include <numbers>
 #include <numeric>
 
 namespace ringside {
 
 namespace {
 
-constexpr float emptyOpacity = 0.2F;
+constexpr std::int64_t maxTrackCells = 16;
 
-QColor withOpacity(QColor color, float opacity) {
-    color.setAlphaF(opacity);
-    return color;
+double stepsDone(const NodeFrame& node, const StepTrack& track) {
+    return double(track.done) + (node.state == NodeState::Compute ? node.progress.value_or(0) : 0);
 }
 
 /// The part of a box between two fractions of its width.
@@ -22,7 +25,15 @@ QRectF spanOf(const QRectF& box, double from, double to) {
     return {box.left() + from * box.width(), box.top(), (to - from) * box.width(), box.height()};
 }
 
-/// Draws one diagram in the colour of the card's text.
+void paintSumCount(
+    QPainter& painter, const StageStyle& style, const QRectF& cell, int count, int all) {
+    if (count == 0 || all > maxCountedSum || cell.height() < 0.8 * minTextPixels)
+        return;
+    painter.setPen(style.color(textOnSum(sumInk(count, all))));
+    painter.setFont(style.sized(std::min(15.0, 0.8 * cell.height() / style.scale), true));
+    paintFitted(painter, cell, Qt::AlignHCenter, QString::number(count));
+}
+
 class CardDiagram {
 public:
     CardDiagram(
@@ -74,14 +85,14 @@ private:
     }
 
     void paintBar(const QRectF& box, double done) const {
-        fill(box, withOpacity(m_ink, emptyOpacity));
-        fill(spanOf(box, 0, done), m_ink);
+        fill(box, m_style.theme.panel);
+        fill(spanOf(box, 0, done), m_style.color(Ink::Neutral));
     }
 
     /// The data-rate view: recent time by state.
     void paintShares() const {
         const QRectF box = barBox();
-        fill(box.adjusted(-m_k, -m_k, m_k, m_k), m_style.color(Ink::Paper));
+        fill(box.adjusted(-m_k, -m_k, m_k, m_k), m_style.color(Ink::Panel));
         double from = 0;
         for (const NodeState state :
             {NodeState::Compute, NodeState::Update, NodeState::Send, NodeState::Wait}) {
@@ -91,43 +102,25 @@ private:
     }
 
     void paintStacks() const {
-        constexpr double narrowest = 0.3;
         const auto count = double(m_node.stacks.size());
-        const double height = m_box.height(), gap = (count > 4 ? 1.5 : 4) * m_k;
-        const double widest = count == 1 ? 2.2 : count == 2 ? 1.4 : 0.9;
-        const double width = std::min(widest * height, (m_box.width() + gap) / count - gap);
-        if (width < narrowest * height)
-            return paintSkyline();
-        QPointF centre = m_box.center() - QPointF((count - 1) * (width + gap) / 2, 0);
-        for (const int slices : m_node.stacks) {
-            paintSymbol(m_painter, stackSymbol(slices, m_node.stackHeight, width / height), centre,
-                height, m_style.theme);
-            centre.rx() += width + gap;
-        }
-    }
-
-    /// Stacks that are too many to stand apart.
-    void paintSkyline() const {
-        fill(barBox(), m_style.color(Ink::Paper));
-        const QRectF inner = barBox().adjusted(2 * m_k, 2 * m_k, -2 * m_k, -2 * m_k);
-        const auto count = double(m_node.stacks.size());
+        const QRectF box = barBox(0.08);
+        const double gap = std::min(m_k, 0.1 * box.width() / count);
         for (std::size_t i = 0; i < m_node.stacks.size(); ++i) {
-            QRectF column = spanOf(inner, double(i) / count, (double(i) + 0.8) / count);
-            column.setTop(inner.bottom() - inner.height() * m_node.stacks[i] / m_node.stackHeight);
-            m_painter.fillRect(column, m_style.color(Ink::Slice));
+            const QRectF cell
+                = spanOf(box, double(i) / count, double(i + 1) / count).adjusted(gap, 0, -gap, 0);
+            fill(cell, m_style.color(sumInk(m_node.stacks[i], m_node.stackHeight)));
+            paintSumCount(m_painter, m_style, cell, m_node.stacks[i], m_node.stackHeight);
         }
     }
 
     void paintTrack(const StepTrack& track) const {
-        constexpr std::int64_t maxCells = 16;
         QRectF box = barBox();
         const double number = 0.27 * box.width(), cells = double(track.cells);
         write(box.adjusted(box.width() - number + 2 * m_k, 0, 0, 0), Qt::AlignRight,
             QString::number(track.step + 1), 0.7 * box.height() / m_k + 1);
         box.setWidth(box.width() - number);
-        const double done = double(track.done)
-            + (m_node.state == NodeState::Compute ? m_node.progress.value_or(0) : 0);
-        if (track.cells > maxCells)
+        const double done = stepsDone(m_node, track);
+        if (track.cells > maxTrackCells)
             return paintBar(box, done / cells);
         for (double cell = 0; cell < cells; ++cell)
             paintBar(spanOf(box, cell / cells, (cell + 0.84) / cells),
@@ -158,11 +151,138 @@ private:
     double m_k;
 };
 
+class RoundDiagram {
+public:
+    RoundDiagram(
+        QPainter& painter, const StageStyle& style, const QRectF& box, const NodeFrame& node)
+        : m_painter(painter)
+        , m_style(style)
+        , m_node(node)
+        , m_centre(box.center())
+        , m_diameter(box.width()) { }
+
+    void paintSectors() {
+        const NodeFrame& node = m_node;
+        if (std::ranges::any_of(node.shares, [](double share) { return share > 0; }))
+            paintShares();
+        else if (node.track)
+            paintTrack(*node.track);
+        else if (node.showsProgress())
+            paintProgress(1, node.progress.value_or(0));
+        else if (!node.stacks.empty())
+            paintChunks();
+        else if (!node.parts.empty() && node.stackHeight == 0)
+            paintProgress(
+                1, std::reduce(node.parts.begin(), node.parts.end()) / double(node.parts.size()));
+    }
+
+    void paintCentre(const QString& name) const {
+        const ActivityStyle& activity = activityStyle(m_node.activity());
+        const double line = roundMetrics.line * m_diameter;
+        if (m_node.track || !m_node.showsProgress() || m_node.activity() != Activity::Computing)
+            paintSymbol(m_painter, activity.icon, m_centre - QPointF(0, std::max(line, 10.0)),
+                roundMetrics.icon * m_diameter, m_style.theme);
+        m_painter.setPen(m_style.color(activity.text));
+        if (!write(name, 0, roundMetrics.name, 2 * m_inner, true))
+            write(name.mid(1), 0, roundMetrics.name, 1, true);
+        if (m_inner == roundMetrics.thinInner && line >= minTextPixels)
+            write(m_node.track && m_node.activity() != Activity::Waiting
+                    ? QString::number(m_node.track->step + 1)
+                    : m_node.shownNote(),
+                line, roundMetrics.note, 1.6 * m_inner, false);
+    }
+
+private:
+    bool write(const QString& text, double y, double size, double width, bool bold) const {
+        m_painter.setFont(m_style.sized(size * m_diameter / m_style.scale, bold));
+        return paintFitted(m_painter, square(width / 2).translated(0, y), Qt::AlignHCenter, text)
+            > 0;
+    }
+
+    QRectF square(double radius) const {
+        const QPointF reach = QPointF(radius, radius) * m_diameter;
+        return {m_centre - reach, m_centre + reach};
+    }
+
+    /// In turns, clockwise from the top.
+    void fillSector(double from, double length, const QColor& color) const {
+        if (length <= 0)
+            return;
+        const double start = 90 - 360 * from, sweep = 360 * length;
+        QPainterPath path;
+        path.arcMoveTo(square(roundMetrics.outer), start);
+        path.arcTo(square(roundMetrics.outer), start, -sweep);
+        path.arcTo(square(m_inner), start - sweep, sweep);
+        m_painter.fillPath(path, color);
+    }
+
+    void fillCell(double cell, double cells, double done, Ink ink) const {
+        const double gap = cells > 1 ? std::min(roundMetrics.gap / 2, 0.15 / cells) : 0;
+        fillSector(cell / cells + gap / 2, (1 / cells - gap) * done, m_style.color(ink));
+    }
+
+    void paintProgress(int cells, double done) const {
+        for (int cell = 0; cell < cells; ++cell) {
+            fillCell(cell, cells, 1, Ink::Panel);
+            fillCell(cell, cells, std::clamp(done - cell, 0.0, 1.0), Ink::Neutral);
+        }
+    }
+
+    void paintTrack(const StepTrack& track) const {
+        const double done = stepsDone(m_node, track);
+        if (track.cells > maxTrackCells)
+            return paintProgress(1, done / double(track.cells));
+        paintProgress(int(track.cells), done);
+    }
+
+    void paintShares() {
+        m_inner = roundMetrics.inner;
+        fillSector(0, 1, m_style.theme.panel);
+        double from = 0;
+        for (const NodeState state :
+            {NodeState::Compute, NodeState::Update, NodeState::Send, NodeState::Wait}) {
+            const double share = std::min(1 - from, m_node.shares[std::size_t(state)]);
+            fillSector(from, share, m_style.theme.fill(state));
+            from += share;
+        }
+    }
+
+    void paintChunks() {
+        if (m_node.activity() != Activity::Waiting)
+            m_inner = roundMetrics.inner;
+        const auto cells = double(m_node.stacks.size());
+        const double half = (roundMetrics.outer - m_inner) / 2;
+        for (std::size_t i = 0; i < m_node.stacks.size(); ++i) {
+            fillCell(double(i), cells, 1, sumInk(m_node.stacks[i], m_node.stackHeight));
+            const double angle = 2 * std::numbers::pi * (double(i) + 0.5) / cells;
+            const QPointF offset
+                = QPointF(std::sin(angle), -std::cos(angle)) * (m_inner + half) * m_diameter;
+            paintSumCount(m_painter, m_style, square(half).translated(offset), m_node.stacks[i],
+                m_node.stackHeight);
+        }
+    }
+
+    QPainter& m_painter;
+    const StageStyle& m_style;
+    const NodeFrame& m_node;
+    QPointF m_centre;
+    double m_diameter;
+    double m_inner = roundMetrics.thinInner;
+};
+
 } // namespace
 
 void paintCardDiagram(
     QPainter& painter, const StageStyle& style, const QRectF& box, const NodeFrame& node) {
     CardDiagram(painter, style, box, node).paint();
+}
+
+void paintRoundDiagram(QPainter& painter, const StageStyle& style, const QRectF& box,
+    const NodeFrame& node, const QString& name) {
+    RoundDiagram diagram(painter, style, box, node);
+    if (!node.dead && !node.idle)
+        diagram.paintSectors();
+    diagram.paintCentre(name);
 }
 
 } // namespace ringside

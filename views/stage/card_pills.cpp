@@ -6,6 +6,7 @@
 #include "views/portable/stage/stage_captions.h"
 
 #include <algorithm>
+#include <cmath>
 
 namespace ringside {
 
@@ -19,11 +20,26 @@ void paintPill(QPainter& painter, const StageStyle& style, const QPointF& centre
     box.moveCenter(centre);
     box.moveBottom(std::min(box.bottom(), area.bottom() + 2)); // clear of the key
     box.moveLeft(std::max(area.left(), std::min(box.left(), area.right() - box.width())));
-    painter.setPen(straggler ? Qt::NoPen : QPen(style.theme.secondary, style.scale));
+    painter.setPen(straggler ? Qt::NoPen : QPen(style.color(Ink::Link), style.scale));
     painter.setBrush(style.color(straggler ? Ink::Straggler : Ink::Panel));
     painter.drawRoundedRect(box, height / 2, height / 2);
     painter.setPen(style.color(straggler ? Ink::OnStraggler : Ink::Text));
     painter.drawText(box, Qt::AlignCenter | Qt::TextSingleLine | Qt::TextDontClip, words);
+}
+
+/// Beside a round worker, outside its ring, if there is space. Otherwise at `fallback`.
+QPointF pillCentre(const StageStyle& style, const CardPlace& place, const QString& text,
+    const QRectF& area, const QPointF& fallback) {
+    const QFont font = style.sized(11.5, true);
+    const double half = QFontMetricsF(font).horizontalAdvance(text) / 2 + 0.7 * font.pixelSize();
+    const QPointF centre = place.rect.center(), offset = centre - area.center();
+    const double reach = 0.58 * place.rect.width() + half;
+    if (place.style != CardStyle::Round || std::abs(offset.x()) < place.rect.width()
+        || std::abs(offset.x()) + reach + half > area.width() / 2)
+        return fallback;
+    return centre
+        + QPointF(std::copysign(reach, offset.x()),
+            std::copysign(0.7 * font.pixelSize(), fallback.y() - centre.y()));
 }
 
 } // namespace
@@ -35,16 +51,20 @@ void paintPills(QPainter& painter, const StageStyle& shared, const CardPlace& pl
     if (badge.isEmpty() && (small || footer.isEmpty()))
         return;
     StageStyle style = shared;
-    style.scale = std::max(0.85, place.scale * (place.style == CardStyle::Full ? 1 : 0.85));
+    style.scale
+        = std::max(0.85, place.scale * (place.style == CardStyle::Compact || small ? 0.85 : 1));
     const double k = style.scale, x = place.rect.center().x();
     const bool below = small && place.rect.top() - 14 * k < area.top(); // clear of the title
     if (!badge.isEmpty())
         paintPill(painter, style,
-            {x, below ? place.rect.bottom() + 11 * k : place.rect.top() - (small ? 9 : 6) * k},
+            pillCentre(style, place, badge, area,
+                {x, below ? place.rect.bottom() + 11 * k : place.rect.top() - (small ? 9 : 6) * k}),
             place.style == CardStyle::Disc ? shortName(node.rank, workers) + u' ' + badge : badge,
             true, area);
     if (!small && !footer.isEmpty())
-        paintPill(painter, style, {x, place.rect.bottom() + 5 * k}, footer, false, area);
+        paintPill(painter, style,
+            pillCentre(style, place, footer, area, {x, place.rect.bottom() + 5 * k}), footer, false,
+            area);
 }
 
 void paintNotes(QPainter& painter, const StageStyle& style, const StageLayout& layout,

@@ -9,17 +9,13 @@ namespace ringside {
 
 namespace {
 
-constexpr double tileRadius = 16, controlRadius = 8;
+constexpr double messageRadius = 16, controlRadius = 8;
 
 void moveAlong(PlacedMark& mark, const QLineF& path, double distance) {
     if (const double length = path.length(); length > 0)
         mark.direction = (path.p2() - path.p1()) / length;
     mark.centre = path.p1() + mark.direction * distance;
-}
-
-/// How far a mark reaches in the direction of a line.
-double reachAlong(const PlacedMark& mark, const QLineF& path) {
-    return mark.radius * (std::abs(path.dx()) > std::abs(path.dy()) ? mark.width : 1);
+    mark.travelled = distance;
 }
 
 /// A message crosses its worker's link at full speed, and spends the rest of its time queued on the
@@ -36,7 +32,7 @@ void placeInStar(PlacedMark& mark, const StageFrame& frame, const StageLayout& l
         return other.mark != Mark::Triangle && (inbound ? other.link.to : other.link.from) == server
             && (inbound ? theirs < own : theirs > own);
     });
-    const double reach = reachAlong(mark, trunk) + 1, all = trunk.length() + spoke.length();
+    const double reach = mark.radius + 1, all = trunk.length() + spoke.length();
     const double pitch = std::min(2 * reach, (trunk.length() - reach) / layout.workers);
     const double fromWorker
         = std::min(1.0, (inbound ? message.position : 1 - message.position) / message.unqueued);
@@ -46,8 +42,10 @@ void placeInStar(PlacedMark& mark, const StageFrame& frame, const StageLayout& l
         moveAlong(mark, {trunk.p2(), trunk.p1()}, fromServer);
     else
         moveAlong(mark, spoke, fromServer - trunk.length());
-    if (inbound)
+    if (inbound) {
         mark.direction = -mark.direction;
+        mark.travelled = (fromServer <= trunk.length() ? trunk.length() : all) - fromServer;
+    }
     if (layout.twoWay && fromServer <= trunk.length())
         mark.centre += QPointF(mark.direction.y(), -mark.direction.x()) * (mark.radius + 1);
 }
@@ -57,36 +55,17 @@ PlacedMark placed(
     const bool control = message.mark == Mark::Triangle;
     PlacedMark mark;
     mark.message = &message;
-    mark.radius
-        = crowd ? layout.dotRadius() : (control ? controlRadius : tileRadius) * layout.markScale;
-    mark.width = crowd || control || message.compressed ? 1 : 0.9 + 0.55 * message.share;
+    mark.radius = crowd ? layout.dotRadius()
+                        : (control ? controlRadius : messageRadius * (0.8 + 0.2 * message.share))
+            * layout.markScale;
     if (!layout.trunks.empty() && !layout.path(message.link).isNull()) {
         placeInStar(mark, frame, layout);
         return mark;
     }
     const QLineF path = layout.path(message.link, message.tree);
-    const double inset = std::min(reachAlong(mark, path), path.length() / 3); // clear of the cards
+    const double inset = std::min(mark.radius, path.length() / 3); // clear of the cards
     moveAlong(mark, path, inset + (path.length() - 2 * inset) * message.position);
     return mark;
-}
-
-void paintArrow(QPainter& painter, const StageStyle& style, const PlacedMark& mark) {
-    const QPointF d = mark.direction, n(-d.y(), d.x());
-    const double k = style.scale;
-    const QPointF base = mark.centre + d * (reachAlong(mark, {{}, d}) + 4 * k);
-    painter.setPen(QPen(style.theme.text, 2 * k, Qt::SolidLine, Qt::RoundCap, Qt::RoundJoin));
-    painter.drawPolyline(QPolygonF({base + n * 5 * k, base + d * 5 * k, base - n * 5 * k}));
-}
-
-/// A stack hides the label, so a chunk's index stands beside it.
-void paintChunkIndex(QPainter& painter, const StageStyle& style, const PlacedMark& mark) {
-    const MessageFrame& message = *mark.message;
-    if (message.slices == 0 || message.compressed || !message.label.startsWith(u'c')
-        || mark.radius < minTextPixels)
-        return;
-    const QPointF outward(mark.direction.y(), -mark.direction.x());
-    paintSymbol(painter, indexSymbol(message.label.mid(1)),
-        mark.centre + outward * 1.4 * mark.radius, 1.3 * mark.radius, style.theme, minTextPixels);
 }
 
 /// Links of a mesh cross and run in both directions, so their marks slide around each other.
@@ -98,8 +77,7 @@ void separate(std::vector<PlacedMark>& marks) {
                 QPointF apart = b->centre - a->centre;
                 if (apart.manhattanLength() < 0.01)
                     apart = {0.01, 0};
-                const double clearance = std::max(
-                    std::abs(apart.x()) / (a->radius * a->width + b->radius * b->width + 2),
+                const double clearance = std::max(std::abs(apart.x()) / (a->radius + b->radius + 2),
                     std::abs(apart.y()) / (a->radius + b->radius + 2));
                 if (clearance >= 1)
                     continue;
@@ -115,8 +93,11 @@ Symbol symbolOf(const PlacedMark& mark, bool labelled) {
         return controlMessageSymbol();
     if (message.compressed)
         return compressedMessageSymbol(message.size);
-    return messageSymbol(message.slices, message.stackHeight, mark.width,
-        labelled ? message.label : QString(message.mark == Mark::Square ? "w" : ""));
+    if (message.slices > 0 && message.label.startsWith(u'c'))
+        return roundMessageSymbol(message.label.mid(1));
+    if (message.mark == Mark::Square)
+        return squareMessageSymbol(labelled ? message.label : QStringLiteral("w"));
+    return roundMessageSymbol(labelled ? message.label : QString());
 }
 
 std::vector<PlacedMark> bundled(const std::vector<PlacedMark>& marks) {
@@ -156,13 +137,29 @@ std::vector<PlacedMark> placeMarks(const StageFrame& frame, const StageLayout& l
     return crowd ? bundled(marks) : marks;
 }
 
+void paintTail(QPainter& painter, const QLineF& track, double radius, const QColor& color) {
+    const double length = track.length();
+    if (length <= radius)
+        return;
+    const QPointF head = track.p2(), back = (track.p1() - head) / length;
+    const QPointF side = QPointF(-back.y(), back.x()) * tailWidth * radius;
+    painter.setPen(Qt::NoPen);
+    painter.setBrush(color);
+    painter.drawConvexPolygon(
+        QPolygonF({head + side, head - side, head + back * std::min(length, tailLength * radius)}));
+}
+
 void paintMarks(QPainter& painter, const StageStyle& style, const StageFrame& frame,
-    const StageLayout& layout, bool paused) {
+    const StageLayout& layout) {
     const bool crowd = isCrowd(frame, layout);
     painter.setFont(style.font);
-    for (const PlacedMark& mark : placeMarks(frame, layout)) {
-        if (paused && !crowd && layout.trunks.empty())
-            paintArrow(painter, style, mark);
+    const std::vector<PlacedMark> marks = placeMarks(frame, layout);
+    if (constexpr std::size_t maxTails = 64; marks.size() <= maxTails)
+        for (const PlacedMark& mark : marks)
+            if (mark.message->mark != Mark::Triangle)
+                paintTail(painter, {mark.centre - mark.direction * mark.travelled, mark.centre},
+                    mark.radius, style.color(Ink::Tail));
+    for (const PlacedMark& mark : marks) {
         if (crowd) {
             painter.setPen(Qt::NoPen);
             painter.setBrush(style.theme.sending);
@@ -170,8 +167,6 @@ void paintMarks(QPainter& painter, const StageStyle& style, const StageFrame& fr
         } else {
             paintSymbol(painter, symbolOf(mark, layout.labelsMessages), mark.centre,
                 2 * mark.radius, style.theme, minTextPixels);
-            if (layout.workers <= 6)
-                paintChunkIndex(painter, style, mark);
         }
     }
 }

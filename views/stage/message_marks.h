@@ -13,8 +13,9 @@ struct PlacedMark {
     QPointF centre;
     QPointF direction; ///< unit vector of travel
     double radius = 0; ///< half its height
-    double width = 1; ///< relative to its height; a whole gradient is the widest
+    double width = 1; ///< relative to its height
     int count = 1;
+    double travelled = 0; ///< along its current line, which limits its tail
 
     QRectF box() const {
         return {centre - QPointF(width, 1) * radius, centre + QPointF(width, 1) * radius};
@@ -25,7 +26,9 @@ struct PlacedMark {
 /// messages of one link then share a mark.
 bool isCrowd(const StageFrame&, const StageLayout&);
 std::vector<PlacedMark> placeMarks(const StageFrame&, const StageLayout&);
-/// `paused` marks grow an arrow head. Paint the cards afterwards, so that no mark hides one.
-void paintMarks(QPainter&, const StageStyle&, const StageFrame&, const StageLayout&, bool paused);
+/// Paint the cards afterwards, so that no mark hides one.
+void paintMarks(QPainter&, const StageStyle&, const StageFrame&, const StageLayout&);
+/// The tail of a message that has moved along `track`.
+void paintTail(QPainter&, const QLineF& track, double radius, const QColor&);
 
 } // namespace ringside

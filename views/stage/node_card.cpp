@@ -22,7 +22,8 @@ void paintOutline(
     painter.drawRoundedRect(rect.adjusted(-out, -out, out, out), radius + out, radius + out);
 }
 
-/// The fill, the band of a node that also communicates, and the outline of a straggler.
+/// The fill, the band (if 0: the rim) of a node that also communicates, and the outline of a
+/// straggler.
 void paintBody(QPainter& painter, const StageStyle& style, const QRectF& rect, double radius,
     double band, const NodeFrame& node, bool highlighted) {
     const Ink fill = activityStyle(node.activity()).fill;
@@ -32,16 +33,18 @@ void paintBody(QPainter& painter, const StageStyle& style, const QRectF& rect, d
     painter.fillPath(body, style.color(fill));
     if (fill == Ink::Inactive) {
         paintOutline(painter, rect, radius, -1.2 * k, QPen(style.color(Ink::Link), 1.2 * k));
-    } else if (node.communicating) {
+    } else if (node.communicating && band > 0) {
         QPainterPath strip;
         strip.addRect(QRectF(rect.left(), rect.bottom() - band, rect.width(), band));
         painter.fillPath(body.intersected(strip), style.theme.sending);
     }
     if (fill != Ink::Inactive)
         if (const QColor outline = fillOutline(style.color(fill), style.theme); outline.isValid())
-            paintOutline(painter, rect, radius, -1.2 * k, QPen(outline, 1.2 * k));
+            paintOutline(painter, rect, radius, -k, QPen(outline, k));
+    if (fill != Ink::Inactive && fill != Ink::SendingCard && node.communicating && band <= 0)
+        paintOutline(painter, rect, radius, -1.5 * k, QPen(style.theme.sending, 2.5 * k));
     if (node.culprit)
-        paintOutline(painter, rect, radius, 2 * k, QPen(style.color(Ink::Straggler), 3.5 * k));
+        paintOutline(painter, rect, radius, 2 * k, QPen(style.color(Ink::Straggler), 2.8 * k));
     if (highlighted)
         paintOutline(painter, rect, radius, (node.culprit ? 6 : 2) * k, QPen(style.theme.text, 2));
 }
@@ -122,6 +125,10 @@ void paintCard(QPainter& painter, const StageStyle& shared, const CardPlace& pla
     style.scale = place.scale;
     if (place.style == CardStyle::Disc)
         return paintDot(painter, style, place.rect, node, {}, highlighted);
+    if (place.style == CardStyle::Round) {
+        paintBody(painter, style, place.rect, place.rect.width() / 2, 0, node, highlighted);
+        return paintRoundDiagram(painter, style, place.rect, node, shortName(node.rank, workers));
+    }
     const CardMetrics metrics = cardMetrics(place);
     const double k = style.scale, padding = metrics.padding * k;
     paintBody(painter, style, place.rect, node.server ? 3 * k : padding, metrics.band * k, node,

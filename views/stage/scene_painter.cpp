@@ -2,6 +2,7 @@
 #include "views/stage/scene_painter.h"
 
 #include "views/portable/theme/fill_outline.h"
+#include "views/stage/message_marks.h"
 
 #include <QPainter>
 
@@ -40,6 +41,8 @@ public:
             return m_painter.drawLine(rect.topLeft(), rect.bottomRight());
         case SceneShape::Kind::Tile:
         case SceneShape::Kind::Pill:
+            paintTail(m_painter, {shape.rect.center(), rect.center()},
+                std::min(rect.width(), rect.height()) / 2, color(Ink::Tail));
             paintMark(rect.adjusted(-1, -1, 1, 1), shape.kind, Ink::Panel);
             paintMark(rect, shape.kind, shape.ink);
             break;

@@ -11,18 +11,6 @@ namespace ringside {
 
 namespace {
 
-void chevron(QPainter& painter, const StageStyle& style, const QLineF& path) {
-    const double length = path.length(), k = style.scale;
-    if (length < 26 * k)
-        return;
-    const QPointF d = (path.p2() - path.p1()) / length, n(-d.y(), d.x());
-    const QPointF tip = path.center() + d * 6 * k;
-    painter.setPen(Qt::NoPen);
-    painter.setBrush(style.color(Ink::Link));
-    painter.drawPolygon(
-        QPolygonF({tip - d * 12 * k + n * 7 * k, tip, tip - d * 12 * k - n * 7 * k}));
-}
-
 void rate(QPainter& painter, const StageStyle& style, const QLineF& path, const QString& words) {
     painter.setFont(style.sized(10));
     const QFontMetricsF metrics(painter.font());
@@ -58,8 +46,6 @@ void paintLinksOfRacks(QPainter& painter, const StageStyle& style, const StageLa
         painter.setPen(QPen(style.color(far ? Ink::Secondary : Ink::Link),
             (far ? 1.6 : 8) * style.scale, Qt::SolidLine, Qt::FlatCap));
         painter.drawLine(layout.path(link));
-        if (!far && layout.rackSize > 2)
-            chevron(painter, style, layout.path(link));
     }
 }
 
@@ -90,18 +76,21 @@ void paintQuietLinks(QPainter& painter, const StageStyle& style, const StageLayo
     painter.setPen(QPen(style.color(Ink::Link), 7 * style.scale, Qt::SolidLine, Qt::RoundCap));
     for (const QLineF& trunk : layout.trunks)
         painter.drawLine(trunk);
-    if (layout.topology == Topology::Ring && layout.workers > 2 && layout.markScale >= 0.6)
-        for (const Link& link : links)
-            if (link.to == (link.from + 1) % layout.workers) // not those across the ring
-                chevron(painter, style, layout.path(link));
 }
 
 void paintBusyLinks(QPainter& painter, const StageStyle& style, const StageLayout& layout,
     const std::vector<LinkFrame>& links) {
     const bool many = links.size() > 60;
-    const double thickest = layout.topology == Topology::Ring ? 6 : many ? 1.4 : 3.5;
+    // Data rates are shown by the links themselves. In a replay, they stay paler than the tails.
+    const bool showsRates
+        = std::ranges::any_of(links, [](const LinkFrame& link) { return !link.rate.isEmpty(); });
+    const double thickest = layout.topology == Topology::Ring ? (showsRates ? 6 : 3)
+        : many                                                ? 1.4
+        : showsRates                                          ? 3.5
+                                                              : 2;
     const auto setPen = [&](double heat, double width) {
-        painter.setPen(QPen(style.theme.soft(style.theme.sending, many ? 0.4 : 0.3 + 0.7 * heat),
+        painter.setPen(QPen(
+            style.theme.soft(style.theme.sending, many || !showsRates ? 0.4 : 0.3 + 0.7 * heat),
             width * style.scale, Qt::SolidLine, Qt::FlatCap));
     };
     std::vector<double> trunkHeat(layout.trunks.size());
@@ -151,7 +140,7 @@ void paintWaits(QPainter& painter, const StageStyle& style, const StageLayout& l
 
 void paintCuts(QPainter& painter, const StageStyle& style, const StageLayout& layout,
     const std::vector<Link>& links, const std::vector<Link>& cuts) {
-    constexpr double along = 0.3; // the rate and the chevron stand in the middle
+    constexpr double along = 0.3; // the rate stands in the middle
     const double arm = 8 * style.scale;
     for (const Link& link : links) {
         const Link key{std::min(link.from, link.to), std::max(link.from, link.to)};

@@ -10,7 +10,6 @@
 #include "views/stage/grid_painter.h"
 #include "views/stage/node_card.h"
 #include "views/stage/scene_painter.h"
-#include "views/stage/stage_inset.h"
 #include "views/stage/stage_legend.h"
 #include "views/stage/stage_links.h"
 
@@ -74,6 +73,7 @@ void StagePainter::showNetwork(const Scenario& scenario) {
     m_layout = layoutNetwork(scenario, m_layout.area, wordScale(m_style.font), m_plain);
     m_style.scale = std::max(0.5, m_layout.markScale);
     m_scene.reset();
+    m_layout.sumScale = {};
     m_key = stateKey();
 }
 
@@ -147,20 +147,56 @@ void StagePainter::paintCentre(QPainter& painter, const StageFrame& frame, bool 
     }
     const double k = m_frame.scale, middle = m_layout.middle.center().y();
     QRectF line(m_layout.middle.left(), middle - 25 * k, m_layout.middle.width(), 32 * k);
-    painter.setFont(m_frame.sized(20, true));
+    const auto write = [&](const QRectF& box, const QString& text, double size, bool bold) {
+        for (const double factor : {1.0, 0.75}) {
+            painter.setFont(m_frame.sized(factor * size, bold));
+            if (paintFitted(painter, box, Qt::AlignHCenter, text) > 0)
+                return;
+        }
+    };
     painter.setPen(m_style.theme.text);
-    paintFitted(painter, line, Qt::AlignHCenter, figure);
-    painter.setFont(m_frame.sized(15));
-    paintFitted(painter, line.adjusted(0, 30 * k, 0, 17 * k), Qt::AlignHCenter, caption);
+    write(line, figure, 20, true);
+    write(line.adjusted(0, 30 * k, 0, 17 * k), caption, 15, false);
+}
+
+void StagePainter::paintSumScale(QPainter& painter) const {
+    const QRectF& box = m_layout.sumScale;
+    if (box.isEmpty())
+        return;
+    const KeyEntry entry = sumScaleEntry(m_layout.workers);
+    const double height = 0.3 * box.height();
+    paintSymbol(
+        painter, entry.symbol, {box.center().x(), box.top() + height / 2}, height, m_style.theme);
+    painter.setPen(m_style.theme.secondary);
+    painter.setFont(m_frame.sized(12));
+    paintFitted(painter, box.adjusted(0, height, 0, 0), Qt::AlignHCenter, entry.text);
+}
+
+void StagePainter::omitContributions() {
+    m_marksContributions = false;
+    for (int kind = 0; kind < contributionCount; ++kind)
+        omitFromKey({keyEntry(Contribution(kind)).text});
+}
+
+void StagePainter::paintContributions(QPainter& painter, const StageFrame& frame) const {
+    if (!m_marksContributions || frame.isUnfinished)
+        return;
+    for (const NodeFrame& node : frame.nodes) {
+        const Contribution contribution = node.contribution.value_or(Contribution::Pending);
+        if (node.dead || contribution == Contribution::Pending
+            || std::size_t(node.rank) >= m_layout.cards.size())
+            continue;
+        const QRectF box = m_layout.contributionRect(m_layout.cards[std::size_t(node.rank)]);
+        paintSymbol(painter, contributionSymbol(contribution, node.staleness), box.center(),
+            box.height(), m_style.theme, minTextPixels);
+    }
 }
 
 void StagePainter::paintNetwork(
     QPainter& painter, const StageFrame& frame, const StageCaption& caption) const {
     if (m_links.size() <= 300 && !m_layout.grid.dense)
         paintBusyLinks(painter, m_style, m_layout, frame.links);
-    if (!m_layout.inset.isEmpty() && !frame.isUnfinished)
-        paintTray(painter, m_frame, m_layout.inset, frame, m_layout.workers);
-    paintMarks(painter, m_style, frame, m_layout, caption.paused);
+    paintMarks(painter, m_style, frame, m_layout);
     paintTrees(painter, frame, caption.highlighted);
 }
 
@@ -314,9 +350,12 @@ void StagePainter::paintMoment(QPainter& painter, const StageFrame& frame,
     for (std::size_t i = 0; !m_scene && i < frame.nodes.size() && i < m_layout.cards.size(); ++i)
         paintPills(
             painter, m_style, m_layout.cards[i], frame.nodes[i], m_layout.workers, m_layout.body);
+    paintContributions(painter, frame);
     paintWaits(painter, m_style, m_layout, frame.waits);
     if (!caption.prompt.isEmpty())
         paintPrompt(painter, caption);
+    else if (withTraffic || m_plain)
+        paintSumScale(painter);
     paintPointer(painter, caption);
     if (!m_plain)
         paintHeader(painter, frame, caption);

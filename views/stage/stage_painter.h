@@ -19,7 +19,6 @@ struct StageCaption {
     QString badge; ///< at the upper right, where the title leaves room; empty = none
     QString prompt; ///< large words in the middle (before the first run): "Press Run"
     QString promptDetail; ///< what will happen
-    bool paused = false;
     Rank highlighted = noRank;
     Rank pointedAt = noRank; ///< look here: a ring around the node
     QString pointer; ///< the number on the ring
@@ -43,6 +42,8 @@ public:
         std::erase_if(
             m_key, [&texts](const KeyEntry& entry) { return texts.contains(entry.text); });
     }
+    /// Leaves out the workers' contribution marks and their key entries.
+    void omitContributions();
     /// Leaves the right end of the header free for a button.
     void reserveCorner(double width) { m_cornerWidth = width; }
     void paintGround(QPainter&) const;
@@ -66,6 +67,8 @@ private:
     void paintRacks(QPainter&) const;
     void paintRackWords(QPainter&) const;
     void paintNetwork(QPainter&, const StageFrame&, const StageCaption&) const;
+    void paintContributions(QPainter&, const StageFrame&) const;
+    void paintSumScale(QPainter&) const;
     void paintTreeGround(QPainter&) const;
     void paintTrees(QPainter&, const StageFrame&, Rank highlighted) const;
     void paintKeyEnd(QPainter&, const StageFrame&, bool withTraffic) const;
@@ -83,6 +86,7 @@ private:
     StageStyle m_frame; ///< header and legend
     std::shared_ptr<const StageScene> m_scene = m_layout.scene;
     bool m_plain;
+    bool m_marksContributions = true;
     double m_cornerWidth = 0;
     std::vector<Link> m_links;
     TrafficSentence m_traffic;

@@ -169,12 +169,11 @@ void StageView::showSlice(const RoundSlicePointer& shared, const LensPlayer* pla
     update();
 }
 
-/// Whether the lens stands still, and what is pointed at, outlive what is shown.
+/// What is pointed at outlives what is shown.
 void StageView::clearCaption() {
     if (m_painter && needsNetwork() != m_showsNetwork)
         rebuild();
     StageCaption kept;
-    kept.paused = m_caption.paused;
     kept.pointedAt = m_caption.pointedAt;
     kept.pointer = m_caption.pointer;
     m_caption = kept;
@@ -190,10 +189,9 @@ void StageView::setMoment(Time moment, const QString& badge) {
     update();
 }
 
-void StageView::setPaused(bool paused) {
-    m_caption.paused = paused;
-
-    update();
+void StageView::setMarksContributions(bool marks) {
+    if (std::exchange(m_marksContributions, marks) != marks)
+        rebuild();
 }
 
 void StageView::omitFromKey(const QStringList& texts) {
@@ -214,6 +212,8 @@ void StageView::rebuild() {
         m_painter->showNetwork(m_scenario);
     m_sceneIsStale = true;
     m_painter->omitFromKey(m_omittedKey);
+    if (!m_marksContributions)
+        m_painter->omitContributions();
     m_painter->reserveCorner(enlargeButtonWidth(*this));
     m_cards.clear();
     m_ground = {};

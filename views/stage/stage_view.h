@@ -73,8 +73,9 @@ public:
     QString factsOf(Link) const;
     /// The whole picture in sentences.
     QString description() const;
-    /// Marks of a lens that stands still grow arrow heads.
-    void setPaused(bool);
+    /// Whether each worker has a mark for its contribution to a partial allreduce. Off where a
+    /// panel shows them. Exported pictures always have them.
+    void setMarksContributions(bool);
     /// Clicks select in it, and what is selected elsewhere is marked here. It outlives the view.
     void setSelection(Selection*);
 
@@ -136,6 +137,7 @@ private:
     Scenario m_scenario; ///< with that many of them
     bool m_starting = false;
     bool m_asks = true;
+    bool m_marksContributions = true;
     bool m_showsScale = true;
     std::optional<StageFrame> m_unfinished;
     Plane m_plane = Plane::Idle;

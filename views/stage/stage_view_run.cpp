@@ -11,8 +11,6 @@ void StageView::watch(LensPlayer* player) {
     connect(player, &LensPlayer::sliceChanged, this,
         [this, player] { showSlice(player->sharedSlice(), player); });
     connect(player, &LensPlayer::momentChanged, this, &StageView::setMoment);
-    connect(
-        player, &LensPlayer::playingChanged, this, [this](bool playing) { setPaused(!playing); });
 }
 
 void StageView::follow(RunNavigator* navigator) {

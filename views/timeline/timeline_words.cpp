@@ -157,7 +157,7 @@ QString timelineResult(const Lanes& lanes, Time begin, Time end) {
 
 QString timelineKey() {
     QStringList lines{
-        Words::tr("Dark: computing. Blue: sending, or a server receiving. Yellow: waiting."),
+        Words::tr("Grey: computing. Blue: sending, or a server receiving. Yellow: waiting."),
         Words::tr("Drag the cursor to move within a step.")};
     lines << Words::tr("Dashed vertical line: a fault or setting change took effect.")
           << Words::tr("Line between lanes: a message (visible when zoomed in).")

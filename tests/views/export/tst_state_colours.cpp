@@ -60,6 +60,8 @@ QRgb meanColour(const QImage& image, const CardPlace& card) {
             const double distance = QLineF(card.rect.center(), QPointF(x + 0.5, y + 0.5)).length();
             if (card.style == CardStyle::Disc && distance > card.rect.width() / 2 - 0.5)
                 continue;
+            if (card.style == CardStyle::Round && distance > roundMetrics.inner * rect.width())
+                continue; // the sectors show sums
             const QRgb pixel = image.pixel(x, y);
             sum = {sum[0] + qRed(pixel), sum[1] + qGreen(pixel), sum[2] + qBlue(pixel)};
             ++count;

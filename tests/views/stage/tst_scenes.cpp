@@ -64,7 +64,7 @@ bool touches(const QRectF& mark, const CardPlace& card) {
     const QPointF centre = card.rect.center();
     const QPointF nearest(std::clamp(centre.x(), mark.left(), mark.right()),
         std::clamp(centre.y(), mark.top(), mark.bottom()));
-    return card.style == CardStyle::Disc
+    return card.style == CardStyle::Disc || card.style == CardStyle::Round
         ? QLineF(centre, nearest).length() < card.rect.width() / 2 - 1
         : overlap(mark, card.rect);
 }

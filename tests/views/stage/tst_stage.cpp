@@ -68,7 +68,8 @@ private slots:
                             QVERIFY2(!card.intersects(layout.cards[j].rect), qPrintable(where));
                     }
                     if (workers <= 4 && servers == 1 && size.width() > 700)
-                        QVERIFY(layout.cards[0].style == CardStyle::Full);
+                        QVERIFY(layout.cards[0].style
+                            == (kind == 0 ? CardStyle::Full : CardStyle::Round));
                 }
             }
     }
@@ -317,7 +318,6 @@ private slots:
         const RoundSlice slice = ringRound({0.020, 0.020, 0.020, 0.030});
         view.setSlice(slice);
         view.setMoment(after(slice, 0.0205), {});
-        view.setPaused(true);
         QVERIFY2(
             spokenDescription(view).contains(QStringLiteral("Worker 3: computing, 68 %, slow.")),
             qPrintable(spokenDescription(view)));

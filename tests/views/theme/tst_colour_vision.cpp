@@ -110,7 +110,8 @@ private slots:
                 const auto level = [&](const QColor& colour) {
                     return contrast(QColor(seenAs(colour.rgb(), vision)), Qt::black);
                 };
-                QVERIFY(level(theme.sending) > 1.8 * level(theme.computing));
+                const double ratio = level(theme.sending) / level(theme.computing);
+                QVERIFY((theme.dark ? ratio : 1 / ratio) > 1.8);
                 QVERIFY(level(theme.waiting) > 1.5 * level(theme.sending));
             }
     }

@@ -81,8 +81,10 @@ private slots:
     void textOnStatesHasContrast() {
         QFETCH(bool, dark);
         const Theme theme = dark ? Theme::darkTheme() : Theme::light();
-        std::vector<std::pair<Ink, Ink>> pairs{{Ink::Straggler, Ink::OnStraggler},
-            {Ink::Paper, Ink::Slice}, {Ink::PaleSlice, Ink::Slice}, {Ink::Stale, Ink::Text}};
+        std::vector<std::pair<Ink, Ink>> pairs{
+            {Ink::Straggler, Ink::OnStraggler}, {Ink::Forward, Ink::Text}, {Ink::Stale, Ink::Text}};
+        for (int count = 1; count <= 8; ++count)
+            pairs.emplace_back(sumInk(count, 8), textOnSum(sumInk(count, 8)));
         for (int activity = 0; activity < activityCount; ++activity)
             pairs.emplace_back(
                 activityStyle(Activity(activity)).fill, activityStyle(Activity(activity)).text);

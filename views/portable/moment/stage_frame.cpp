@@ -179,8 +179,10 @@ QString NodeFrame::shownNote() const {
 }
 
 bool NodeFrame::showsProgress() const {
+    const bool hasJoinedSum = contribution.value_or(Contribution::Pending) != Contribution::Pending;
     return state == NodeState::Compute
-        && (stacks.empty() || std::ranges::min(stacks) < std::max(stackHeight, 2));
+        && (stacks.empty()
+            || (!hasJoinedSum && std::ranges::min(stacks) < std::max(stackHeight, 2)));
 }
 
 QString titleOf(const StageFrame& frame) {

@@ -78,7 +78,7 @@ struct NodeFrame {
     std::array<double, 5> shares{}; ///< live only: shares of recent time per NodeState
 
     Activity activity() const;
-    /// A computing node shows a progress bar, unless it has just received the complete sum.
+    /// A computing node shows its progress, unless it takes part in a sum or has just received one.
     bool showsProgress() const;
     QString shownNote() const;
     bool operator==(const NodeFrame&) const = default;

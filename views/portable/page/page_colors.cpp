@@ -22,8 +22,7 @@ std::string colours(const Theme& theme, const std::vector<ArchitectureKind>& hue
         add(std::string(inkNames[ink]), colorOf(Ink(ink), theme));
     for (const auto& [name, colour] : shared)
         add(name, colour);
-    for (const Ink state :
-        {Ink::Computing, Ink::Sending, Ink::Waiting, Ink::ComputingCard, Ink::SendingCard}) {
+    for (const Ink state : {Ink::Computing, Ink::Sending, Ink::Waiting, Ink::SendingCard}) {
         const QColor outline = fillOutline(colorOf(state, theme), theme);
         text += " --" + std::string(inkNames[std::size_t(state)])
             + "-outline: " + (outline.isValid() ? outline.name().toStdString() : "none") + ';';

@@ -18,7 +18,6 @@
 #include "views/portable/page/page_symbols.h"
 #include "views/portable/scenario/source_text.h"
 #include "views/portable/scene/scene.h"
-#include "views/portable/stage/inset_layout.h"
 #include "views/portable/stage/stage_captions.h"
 #include "views/portable/stage/stage_facts.h"
 #include "views/portable/stage/stage_layout.h"
@@ -101,21 +100,6 @@ Json gridData(const StageLayout& layout, const QPointF& origin) {
         {"dense", layout.grid.dense}};
 }
 
-/// The tray of eager-SGD.
-Json insetData(const StageLayout& layout, const QPointF& origin) {
-    if (layout.inset.isEmpty())
-        return nullptr;
-    Json inset{{"box", boxOf(layout.inset, origin)}};
-    const TrayLayout tray = layoutTray(layout.inset, layout.workers, layout.frameScale);
-    inset["heading"] = trayHeading().toStdString();
-    inset["size"] = tenth(tray.size);
-    inset["named"] = tray.named;
-    for (const QPointF& centre : tray.centres)
-        inset["centres"].push_back(
-            Json::array({tenth(centre.x() - origin.x()), tenth(centre.y() - origin.y())}));
-    return inset;
-}
-
 template <typename Texts>
 Json textsData(const Texts& texts) {
     Json list = Json::array();
@@ -132,12 +116,11 @@ Json metricsData(const CardMetrics& card) {
 /// Places of everything on the stage, counted from its body's corner.
 Json layoutData(const PageRun& run, const StageLayout& layout) {
     const QPointF origin = layout.body.topLeft();
-    QRectF all = layout.body;
-    all |= layout.inset;
     Json cards = Json::array(), links = Json::array(), trunks = Json::array();
     for (const CardPlace& card : layout.cards)
-        cards.push_back(Json::array({boxOf(card.rect, origin), int(card.style),
-            std::round(card.scale * 100) / 100, metricsData(cardMetrics(card))}));
+        cards.push_back(Json::array(
+            {boxOf(card.rect, origin), int(card.style), std::round(card.scale * 100) / 100,
+                metricsData(cardMetrics(card)), boxOf(layout.contributionRect(card), origin)}));
     Json ports = Json::array();
     for (const QLineF& port : layout.ports)
         ports.push_back(lineData(port, origin));
@@ -152,8 +135,8 @@ Json layoutData(const PageRun& run, const StageLayout& layout) {
                 links.push_back(Json::array({link.from, link.to, tenth(path.x1()), tenth(path.y1()),
                     tenth(path.x2()), tenth(path.y2()), tree, int(layout.isBetweenRacks(link))}));
         }
-    return {{"w", all.width()}, {"h", all.height()}, {"cards", cards}, {"links", links},
-        {"middle", boxOf(layout.middle, origin)}, {"markScale", layout.markScale},
+    return {{"w", layout.body.width()}, {"h", layout.body.height()}, {"cards", cards},
+        {"links", links}, {"middle", boxOf(layout.middle, origin)}, {"markScale", layout.markScale},
         {"dotRadius", layout.dotRadius()}, {"frameScale", layout.frameScale},
         {"ring", layout.topology == Topology::Ring},
         {"inMiddle", layout.traffic == TrafficPlace::Middle}, {"twoWay", layout.twoWay},
@@ -161,7 +144,8 @@ Json layoutData(const PageRun& run, const StageLayout& layout) {
         {"disc", tenth(layout.discRadius)}, {"notes", boxOf(layout.notes, origin)},
         {"ports", ports}, {"captions", layout.scene ? textsData(layout.scene->captions) : Json()},
         {"grid", gridData(layout, origin)}, {"trunks", trunks},
-        {"inset", insetData(layout, origin)}, {"labels", layout.labelsMessages},
+        {"sumScale", boxOf(layout.sumScale, origin)},
+        {"sumKey", keyData({sumScaleEntry(layout.workers)})}, {"labels", layout.labelsMessages},
         {"mesh", layout.topology == Topology::Mesh && layout.ports.empty()},
         {"key", keyData(stageKey(run.scenario(), layout))}};
 }

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/portable/page/page_symbols.h"
 
+#include <algorithm>
 #include <cmath>
-#include <ranges>
 
 namespace ringside {
 
@@ -37,14 +37,27 @@ nlohmann::json entryData(const KeyEntry& entry) {
 
 nlohmann::json keyData(const std::vector<KeyEntry>& entries) {
     nlohmann::json list = nlohmann::json::array();
-    for (const KeyEntry& entry : entries | std::views::drop(3))
-        list.push_back(entryData(entry));
+    const std::vector<KeyEntry> states = stateKey();
+    for (const KeyEntry& entry : entries)
+        if (std::ranges::count(states, entry.text, &KeyEntry::text) == 0)
+            list.push_back(entryData(entry));
     return list;
 }
 
 nlohmann::json sharedSymbols() {
     nlohmann::json all{{"inks", inkNames}, {"control", symbolData(controlMessageSymbol())},
-        {"cut", entryData(cutLinkEntry())}};
+        {"cut", entryData(cutLinkEntry())}, {"message", symbolData(roundMessageSymbol({}))},
+        {"weights", symbolData(squareMessageSymbol({}))},
+        {"compressed", symbolData(compressedMessageSymbol(0))},
+        {"freshAndStale", symbolData(contributionSymbol(Contribution::Fresh, 1))},
+        {"tail", {tailLength, tailWidth}}, {"maxCountedSum", maxCountedSum}};
+    const RoundMetrics& round = roundMetrics;
+    all["round"] = {{"outer", round.outer}, {"inner", round.inner}, {"thinInner", round.thinInner},
+        {"gap", round.gap}, {"name", round.name}, {"note", round.note}, {"icon", round.icon},
+        {"line", round.line}};
+    for (int shade = int(Ink::FirstSum); shade <= int(Ink::CompleteSum); ++shade)
+        all["sums"].push_back(
+            nlohmann::json::array({inkName(Ink(shade)), inkName(textOnSum(Ink(shade)))}));
     for (int i = 0; i < activityCount; ++i) {
         const ActivityStyle& style = activityStyle(Activity(i));
         all["activities"].push_back({{"fill", inkName(style.fill)}, {"text", inkName(style.text)},

@@ -50,7 +50,7 @@ private:
         return m_plan.exchanges()[std::size_t(number)];
     }
     /// Low bars need a darker colour than numbered cells.
-    Ink partialInk() const { return m_plan.chunks() == 1 ? Ink::PaleSlice : Ink::Secondary; }
+
     QRectF boxOf(Rank rank, int column) const {
         const QRectF cell
             = columnsOf(rowsOf(m_room, m_workers, rank), 2 * m_exchanges + 1, 2 * column);
@@ -78,8 +78,8 @@ private:
                 {Ink::Text, 0, true});
             first = end;
         }
-        m_scene.key = {swatchEntry(partialInk(), SceneText::tr("partial sum")),
-            swatchEntry(Ink::Text, SceneText::tr("complete sum")),
+        m_scene.key = {swatchEntry(sumInk(2, 4), SceneText::tr("partial sum")),
+            swatchEntry(Ink::CompleteSum, SceneText::tr("complete sum")),
             {dotSymbol(Ink::Sending), SceneText::tr("message")}};
         m_scene.captions = m_plan.chunks() == 1
             ? QStringList{SceneText::tr("A box shows whose gradients are in a worker's sum."),
@@ -113,7 +113,7 @@ private:
                     [&](NodeState state, Lifetime time) {
                         if (state == NodeState::Compute)
                             m_scene.growingBox(
-                                rowsOf(boxOf(rank, 0), 5, 2), Ink::Secondary, time, time.until);
+                                rowsOf(boxOf(rank, 0), 5, 2), Ink::Neutral, time, time.until);
                     });
         }
         for (int exchange = 0; exchange < m_exchanges; ++exchange)
@@ -186,14 +186,13 @@ private:
                 ++next;
             if (count == 0)
                 continue;
-            const bool isComplete = count == m_workers;
+            const Ink shade = sumInk(count, m_workers);
             QRectF bar = columnsOf(box, cells, first, next - first).adjusted(0, 0, -gap, 0);
             if (!isWhole)
                 bar.setTop(bar.bottom() - bar.height() * (0.25 + 0.75 * count / m_workers));
-            m_scene.box(bar, isComplete ? Ink::Text : partialInk(), lifetime);
+            m_scene.box(bar, shade, lifetime);
             if (isWhole && next == first + 1)
-                m_scene.text(bar, {QString::number(first)}, {isComplete ? Ink::Panel : Ink::Slice},
-                    lifetime);
+                m_scene.text(bar, {QString::number(first)}, {textOnSum(shade)}, lifetime);
         }
     }
 

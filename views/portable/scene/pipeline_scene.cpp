@@ -78,15 +78,13 @@ private:
     }
 
     static Ink fillOf(NodeState state) {
-        if (state == NodeState::Compute || state == NodeState::Update)
-            return Ink::Computing;
         return activityStyle(NodeFrame{.state = state}.activity()).fill;
     }
 
     /// The fill and the text of a pass.
     static std::pair<Ink, Ink> inksOf(PassKind kind) {
         if (kind == PassKind::Forward)
-            return {Ink::PaleSlice, Ink::Slice};
+            return {Ink::Forward, Ink::Text};
         if (kind == PassKind::Recompute || kind == PassKind::WeightGradient)
             return {Ink::Secondary, Ink::Panel};
         return {Ink::Computing, Ink::OnComputing};
@@ -213,7 +211,7 @@ private:
             if (i < stored.size() && stored[i] == count)
                 continue;
             const Lifetime lifetime{since, i < stored.size() ? events[i].at : Time::max()};
-            m_scene.box(columnsOf(bar, capacity, 0, count), Ink::Secondary, lifetime);
+            m_scene.box(columnsOf(bar, capacity, 0, count), Ink::Neutral, lifetime);
             m_scene.text(room.adjusted(bar.width(), 0, 0, 0), {QString::number(count)},
                 {Ink::Text, 1, true}, lifetime);
             since = lifetime.until;

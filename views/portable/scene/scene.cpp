@@ -83,8 +83,7 @@ KeyEntry swatchEntry(Ink ink, const QString& text) {
 
 KeyEntry markEntry(Mark mark, const char* label, const QString& text) {
     const QString letter = QString::fromUtf8(label);
-    return {
-        mark == Mark::Square ? messageSymbol(0, 0, 1, letter) : roundMessageSymbol(letter), text};
+    return {mark == Mark::Square ? squareMessageSymbol(letter) : roundMessageSymbol(letter), text};
 }
 
 } // namespace ringside

@@ -21,8 +21,9 @@ public:
     void draw() const {
         drawLabels();
         for (Rank rank = 0; rank < m_workers; ++rank) {
-            m_scene.box(m_columns.cell(rank, Weights), m_stage < 3 ? Ink::Link : Ink::Inactive);
-            m_scene.box(m_columns.cell(rank, Gradients), m_stage < 2 ? Ink::Link : Ink::Inactive);
+            m_scene.box(m_columns.cell(rank, Weights), m_stage < 3 ? Ink::FirstSum : Ink::Inactive);
+            m_scene.box(
+                m_columns.cell(rank, Gradients), m_stage < 2 ? Ink::FirstSum : Ink::Inactive);
             const bool isRecorded = std::size_t(rank) < m_input.slice.memory.size();
             if (isRecorded) {
                 drawLocalGradients(rank);
@@ -66,9 +67,9 @@ private:
             m_scene.text(centredOn(m_columns.band(OptimizerState).center(),
                              {m_columns.band(OptimizerState).width(), m_scene.textSize}),
                 {SceneText::tr("plain SGD has no state to shard")});
-        m_scene.key = {swatchEntry(Ink::Text, SceneText::tr("own shard")),
+        m_scene.key = {swatchEntry(Ink::Neutral, SceneText::tr("own shard")),
             swatchEntry(Ink::Sending, SceneText::tr("received")),
-            swatchEntry(Ink::Link, SceneText::tr("unsharded"))};
+            swatchEntry(Ink::FirstSum, SceneText::tr("unsharded"))};
         const QString grid = m_units == 1 ? SceneText::tr("Columns are shards.")
             : m_input.scenario.architecture.units.listed.empty()
             ? SceneText::tr("Rows are layers, columns are shards.")
@@ -97,7 +98,7 @@ private:
             if (event.work == UnitWork::Backward && m_stage > 1) {
                 const Lifetime held{
                     event.at, freedAt(rank, event.unit, &MemoryEvent::gradient, event.at)};
-                m_scene.box(row(rank, Gradients, event.unit), Ink::Link, held);
+                m_scene.box(row(rank, Gradients, event.unit), Ink::FirstSum, held);
             }
     }
 
@@ -131,7 +132,7 @@ private:
             if (band == OptimizerState)
                 m_scene.box(grid, Ink::Inactive);
             if (band != Gradients || storesGradientShard(m_input.scenario))
-                m_scene.box(own, Ink::Text);
+                m_scene.box(own, Ink::Neutral);
             for (int shard = 1; shard < m_workers && own.width() >= minCell; ++shard)
                 m_scene.box(columnsOf(grid, m_workers, shard, 0).adjusted(0, 0, 1, 0), Ink::Panel);
             for (int unit = 1;
@@ -139,7 +140,7 @@ private:
                  ++unit)
                 m_scene.box(rowsOf(grid, m_units, unit, 0).adjusted(0, 0, 0, 1), Ink::Panel);
             if (band == Gradients && !storesGradientShard(m_input.scenario))
-                m_scene.outline(own, Ink::Text, 1); // its sum is applied at once
+                m_scene.outline(own, Ink::Neutral, 1); // its sum is applied at once
         }
     }
 
@@ -154,7 +155,7 @@ private:
                     [&](NodeState state, Lifetime lifetime) {
                         if (state == NodeState::Compute)
                             m_scene.outline(row(rank, Weights, pass->unit).adjusted(-2, -1, 2, 1),
-                                Ink::Text, 2, lifetime);
+                                Ink::Secondary, 2, lifetime);
                     });
     }
 

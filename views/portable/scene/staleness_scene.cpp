@@ -165,10 +165,10 @@ private:
     /// The bar reaches to the end of the axis; drawServerVersions() hides what lies ahead.
     void drawAge(Rank rank, const Weights& weights) const {
         const QRectF column = columnOf(weights.version);
-        m_scene.box(barIn({column.topLeft(), m_axis.bottomRight()}, rank, 0.3), Ink::Secondary,
+        m_scene.box(barIn({column.topLeft(), m_axis.bottomRight()}, rank, 0.3), sumInk(2, 4),
             weights.lifetime);
         m_scene.box(barIn(column.adjusted(std::min(0.0, column.width() - 4), 0, -1, 0), rank, 0.8),
-            Ink::Text, weights.lifetime);
+            Ink::Neutral, weights.lifetime);
         if (rowIn(m_ages, rank).height() < minTextPixels)
             return;
         for (auto version = std::max(m_initial, weights.version);
@@ -199,7 +199,7 @@ private:
                 m_scene.box(barIn(m_steps, rank, 0.6), Ink::Inactive, lifetime);
                 m_scene.box(columnsOf(barIn(m_steps, rank, 0.6),
                                 double(std::max<Step>({1, lead, m_bound})), 0, double(lead)),
-                    Ink::Secondary, lifetime);
+                    Ink::Neutral, lifetime);
             }
             m_scene.text(row,
                 {SceneText::tr("%1 of %2").arg(lead).arg(m_bound), QString::number(lead)},
@@ -225,11 +225,11 @@ private:
                 {QPointF(column.right(), column.top() + 1), m_axis.bottomRight() + QPointF(1, -1)},
                 Ink::Panel, current);
             m_scene.box({column.right() - 2, cell.bottom(), 1, column.bottom() - cell.bottom()},
-                Ink::Text, current);
+                Ink::CompleteSum, current);
             const QRectF flag = allLabelled ? cell
                                             : QRectF(std::max(m_axis.left(), cell.right() - label),
                                                 cell.top(), label, cell.height());
-            m_scene.box(flag, Ink::Text, current);
+            m_scene.box(flag, Ink::CompleteSum, current);
             m_scene.text(flag, {QString::number(version)}, {Ink::Panel, 0, true}, current);
         }
     }

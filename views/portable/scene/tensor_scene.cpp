@@ -27,8 +27,10 @@ public:
             for (const Band band : {First, Second, Result})
                 m_scene.box(m_columns.cell(rank, band), Ink::Inactive);
             const int own = m_grid.positionOf(rank).tensorRank;
-            m_scene.box(columnsOf(m_columns.cell(rank, First), m_grid.tensorRanks, own), Ink::Text);
-            m_scene.box(rowsOf(m_columns.cell(rank, Second), m_grid.tensorRanks, own), Ink::Text);
+            m_scene.box(
+                columnsOf(m_columns.cell(rank, First), m_grid.tensorRanks, own), Ink::Neutral);
+            m_scene.box(
+                rowsOf(m_columns.cell(rank, Second), m_grid.tensorRanks, own), Ink::Neutral);
             for (const BlockSpan& span : blockSpans(m_input, rank))
                 drawResult(rank, span);
         }
@@ -60,9 +62,9 @@ private:
         m_columns.detail(First, SceneText::tr("by columns"));
         m_columns.detail(Second, SceneText::tr("by rows"));
         m_columns.link(Result);
-        m_scene.key = {swatchEntry(Ink::Text, SceneText::tr("own weights")),
-            swatchEntry(Ink::PaleSlice, SceneText::tr("partial sum")),
-            swatchEntry(Ink::Secondary, SceneText::tr("complete sum"))};
+        m_scene.key = {swatchEntry(Ink::Neutral, SceneText::tr("own weights")),
+            swatchEntry(sumInk(2, 4), SceneText::tr("partial sum")),
+            swatchEntry(Ink::CompleteSum, SceneText::tr("complete sum"))};
         m_scene.captions = QStringList{
             SceneText::tr(
                 "Each worker computes one term of the result. The allreduce sums the %1 terms.")
@@ -80,12 +82,13 @@ private:
         const int ranks = m_grid.tensorRanks, own = m_grid.positionOf(rank).tensorRank;
         const QRectF result = m_columns.cell(rank, Result);
         for (const Band band : {First, Second})
-            m_scene.outline(m_columns.cell(rank, band), Ink::Text, 2, {span.begin, span.computed});
+            m_scene.outline(
+                m_columns.cell(rank, band), Ink::Secondary, 2, {span.begin, span.computed});
         if (span.received.empty())
             return;
         // The complete sum exists only for an instant, so it stays for a while.
         const Time until = span.end + Time{(span.computed - span.begin).ps / 8};
-        m_scene.growingBox(result, Ink::PaleSlice, {span.begin, span.computed}, until);
+        m_scene.growingBox(result, sumInk(2, 4), {span.begin, span.computed}, until);
         for (const std::size_t i : span.received) {
             const MessageEvent& message = m_input.slice.messages[i];
             const int part = TensorPart::decode(m_grid, message.part).ringPart;
@@ -94,7 +97,7 @@ private:
             // The sum of chunk c starts at tensor rank c.
             if (part >= ranks || (own - part + ranks) % ranks == ranks - 1)
                 m_scene.box(
-                    chunk, Ink::Secondary, {std::max(message.delivered, span.computed), until});
+                    chunk, Ink::CompleteSum, {std::max(message.delivered, span.computed), until});
         }
     }
 

@@ -63,7 +63,7 @@ private:
                     ? columnsOf(m_model, layers, 0, first)
                     : columnsOf(m_model, layers, end, layers - end),
                 Ink::Link, lifetime);
-            m_scene.box(current, Ink::Text, lifetime);
+            m_scene.box(current, Ink::Secondary, lifetime);
             m_scene.line({current.left(), current.bottom(), m_block.left(), m_block.top()},
                 Ink::Link, 1, lifetime);
             m_scene.line({current.right(), current.bottom(), m_block.right(), m_block.top()},

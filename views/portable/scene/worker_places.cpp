@@ -53,7 +53,7 @@ QRectF placeWorkerRows(StageScene& scene, const Scenario& scenario, const QRectF
     const double names = rack < workers && !scene.isNarrow() ? 4.6 * scene.textSize : 0;
     for (Rank first = 0; rack < workers && first < workers; first += rack) {
         const QRectF rows = rowsOf(room, workers, first, rack).adjusted(-3, 0.5, 3, -0.5);
-        scene.outline(rows, Ink::Secondary, 1.5);
+        scene.outline(rows, Ink::Link, 1.5);
         scene.text({rows.topLeft(), QSizeF(names, rows.height())},
             {rackNamePattern(scenario).arg(first / rack)}, {Ink::Text, 0, true});
     }

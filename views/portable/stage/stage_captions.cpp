@@ -56,10 +56,6 @@ std::array<QString, 2> treeHeadings() {
         StageText::tr("First half of the gradient"), StageText::tr("Second half of the gradient")};
 }
 
-QString trayHeading() {
-    return StageText::tr("In this sum");
-}
-
 QString waitedCaption() {
     return StageText::tr("waited so far");
 }

@@ -22,7 +22,6 @@ QString rackNamePattern(const Scenario&);
 /// Above the two trees of a double tree.
 std::array<QString, 2> treeHeadings();
 
-QString trayHeading();
 QString waitedCaption();
 
 /// Above the card of a straggler, or of the worker that arrived last; otherwise empty.

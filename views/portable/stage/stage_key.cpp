@@ -19,28 +19,19 @@ namespace {
 using KeyEntries = std::vector<KeyEntry>;
 
 KeyEntry plainMessageEntry(const QString& text, const char* label = "") {
-    return {messageSymbol(0, 0, 1.15, QString::fromUtf8(label)), text};
-}
-
-/// The paper of a stack is white, so the key gives it a border.
-KeyEntry stackEntry(int count, int height, const QString& text) {
-    Symbol symbol = boxSymbol(Ink::Paper, Ink::Secondary);
-    const Symbol stack = stackSymbol(count, height);
-    symbol.shapes.insert(symbol.shapes.end(), stack.shapes.begin() + 1, stack.shapes.end());
-    return {symbol, text};
+    return markEntry(*label == 'w' ? Mark::Square : Mark::Circle, label, text);
 }
 
 KeyEntries stackKey(const Scenario& scenario) {
     if (scenario.architecture.compression != Compression::None)
         return {};
-    const int height = std::clamp(scenario.cluster.workers, 2, 4);
-    return {stackEntry(1, height,
+    return {swatchEntry(Ink::FirstSum,
                 hasLocalSteps(scenario.architecture.kind) ? StageText::tr("one worker's weights")
                                                           : StageText::tr("one gradient")),
-        stackEntry(height, height, StageText::tr("complete sum"))};
+        swatchEntry(Ink::CompleteSum, StageText::tr("complete sum"))};
 }
 
-KeyEntries insetKey(const Scenario& scenario) {
+KeyEntries contributionKey(const Scenario& scenario) {
     if (isEager(scenario.architecture.kind))
         return {keyEntry(Contribution::Fresh), keyEntry(Contribution::Stale),
             keyEntry(Contribution::Skipped)};
@@ -51,18 +42,18 @@ KeyEntries familyKey(const Scenario& scenario, bool hasDiagrams) {
     const ArchitectureKind kind = scenario.architecture.kind;
     KeyEntries key = presenterOf(scenario).hasStacks() ? stackKey(scenario) : KeyEntries();
     if (isEager(kind))
-        key = insetKey(scenario);
+        key = contributionKey(scenario);
     if (isEager(kind))
         key.push_back({controlMessageSymbol(), StageText::tr("trigger")});
     if (shardsState(kind))
         key.insert(key.end(),
             {plainMessageEntry(StageText::tr("weights"), "w"),
-                stackEntry(1, 4, StageText::tr("one gradient"))});
+                swatchEntry(Ink::FirstSum, StageText::tr("one gradient"))});
     const bool gossips = familyOf(kind) == Family::Gossip;
     if (hasServers(kind) || gossips)
         key.push_back(plainMessageEntry(StageText::tr("weights"), "w"));
     if (hasDiagrams && (gossips || hasLocalSteps(kind)))
-        key.push_back({cardPartSymbol(Ink::Text), StageText::tr("one step")});
+        key.push_back(swatchEntry(Ink::Neutral, StageText::tr("one step")));
     if (scenario.architecture.compression != Compression::None)
         key.push_back({compressedMessageSymbol(0.1), StageText::tr("compressed gradient")});
     return key;
@@ -77,7 +68,7 @@ KeyEntries scriptKey(const ScriptTrace& script) {
     KeyEntries key;
     for (const CallKind kind : kinds)
         if (isCollective(kind))
-            key.push_back({messageSymbol(0, 0, 1.15, collectiveLabel(kind)),
+            key.push_back({roundMessageSymbol(collectiveLabel(kind)),
                 QString::fromStdString(std::string(callName(kind)))});
     if (kinds.contains(CallKind::Send))
         key.insert(key.end(),
@@ -117,6 +108,10 @@ KeyEntry keyEntry(Contribution contribution) {
                                             : contributionWord(contribution)};
 }
 
+KeyEntry sumScaleEntry(int workers) {
+    return {sumScaleSymbol(workers), StageText::tr("sum over 1 to %1 workers").arg(workers)};
+}
+
 KeyEntry cutLinkEntry() {
     return {crossSymbol(Ink::Straggler), StageText::tr("cut link")};
 }
@@ -128,11 +123,11 @@ std::vector<KeyEntry> stageKey(const Scenario& scenario, CardStyle style) {
     if (serverCount(scenario) > 0)
         key.push_back(keyEntry(Activity::Receiving));
     if (style == CardStyle::Disc) {
-        append(insetKey(scenario));
+        append(contributionKey(scenario));
         append({{dotSymbol(Ink::Sending), StageText::tr("message")}});
         return withStates(key);
     }
-    const bool hasDiagrams = style <= CardStyle::Compact;
+    const bool hasDiagrams = style < CardStyle::Words;
     if (splitsModel(executedKind(scenario)) && rackSize(scenario) < scenario.cluster.workers)
         key.push_back({dashedLineSymbol(),
             scenario.cluster.gpusPerNode ? StageText::tr("between nodes")

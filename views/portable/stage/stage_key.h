@@ -25,6 +25,8 @@ KeyEntry cutLinkEntry();
 std::vector<KeyEntry> stageKey(const Scenario&, CardStyle);
 std::vector<KeyEntry> sceneKey(const StageScene&);
 std::vector<KeyEntry> stageKey(const Scenario&, const StageLayout&);
+/// The scale of the sectors' shades, for StageLayout::sumScale.
+KeyEntry sumScaleEntry(int workers);
 /// What only some moments show: nodes that are finished, frozen or dead, and cut links.
 std::vector<KeyEntry> transientKey(const StageFrame&);
 

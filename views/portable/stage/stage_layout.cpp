@@ -20,6 +20,8 @@ QSizeF cardSize(CardStyle style, double scale, bool titled) {
         return QSizeF(156, titled ? 104 : 78) * scale;
     case CardStyle::Compact:
         return QSizeF(titled ? 124 : 108, titled ? 66 : 52) * scale;
+    case CardStyle::Round:
+        return QSizeF(80, 80) * scale;
     case CardStyle::Words:
         return QSizeF(titled ? 104 : 60, titled ? 44 : 26) * scale;
     case CardStyle::Disc:
@@ -148,6 +150,68 @@ bool centreIsFree(const StageLayout& layout) {
             });
 }
 
+/// The largest round workers that leave space for messages on an ellipse `stretch` times as wide as
+/// high. False if they would be smaller than `minDiameter`.
+bool placeOnEllipse(StageLayout& layout, CardStyle style, double stretch, double minDiameter) {
+    const int count = layout.workers;
+    const double k = layout.frameScale, width = layout.body.width() - 8 * k,
+                 height = layout.body.height() - 16 * k;
+    const double pitch = count > 16 ? 1.45 : count > 8 ? 1.55 : 1.68; // in diameters
+    const double share = count == 2 ? 0.42 : count == 3 || stretch > 1.5 ? 0.34 : 0.28;
+    const bool hasText = layout.traffic == TrafficPlace::Middle;
+    for (double d = share * std::min(width, height); d >= minDiameter; d *= 0.97) {
+        const double b = (std::min(height, stretch * width) - d) / 2;
+        const double a = std::min((count == 2 ? 1.6 : stretch) * b, (width - d) / 2);
+        if (std::numbers::pi * (a + b) < count * pitch * d || (hasText && 2 * a - d < 128 * k))
+            continue;
+        const std::vector<QPointF> points = alongCurve(count, a, b, 2, {1, 1});
+        if (std::ranges::adjacent_find(points,
+                [&](const QPointF& p, const QPointF& q) {
+                    return QLineF(p, q).length() < pitch * d;
+                })
+            != points.end())
+            continue;
+        layout.scale = d / cardSize(style, 1).width();
+        layout.cards.clear();
+        for (const QPointF& point : points)
+            layout.cards.push_back(
+                {around(layout.body.center() + point, {d, d}), style, layout.scale});
+        layout.middle = around(layout.body.center(), QSizeF(2 * a - d - 8 * k, 0.8 * (2 * b - d)));
+        return true;
+    }
+    return false;
+}
+
+/// A circle where its workers are legible, else an ellipse. Python calls and the residuals of
+/// compression need the width of a card.
+bool placeRound(StageLayout& layout, const Scenario& scenario) {
+    const bool isCircular = layout.topology == Topology::Ring
+        || layout.topology == Topology::Neighbours || layout.topology == Topology::Mesh;
+    if (!isCircular || layout.workers < 2 || layout.rackSize < layout.workers
+        || !supports(scenario, Capability::BuiltInMessages)
+        || scenario.architecture.compression != Compression::None)
+        return false;
+    const double legible = layout.workers <= maxCountedSum ? 78 : layout.workers <= 8 ? 62 : 42;
+    for (const double minDiameter : {legible, 0.85 * legible, 38.0})
+        for (const double stretch : {1.0, 1.3, 1.7, 2.3})
+            if (placeOnEllipse(layout, CardStyle::Round, stretch, minDiameter))
+                return true;
+    return layout.workers > 16
+        && (placeOnEllipse(layout, CardStyle::Disc, 1, 12)
+            || placeOnEllipse(layout, CardStyle::Disc, 2.3, 12));
+}
+
+void placeSumScale(StageLayout& layout) {
+    const double k = layout.frameScale;
+    if (layout.topology != Topology::Ring || layout.traffic != TrafficPlace::Middle
+        || layout.cards.front().style != CardStyle::Round || layout.workers <= maxCountedSum
+        || layout.middle.height() < 125 * k)
+        return;
+    layout.sumScale = around(
+        layout.middle.center() + QPointF(0, 34 * k), {0.85 * layout.middle.width(), 28 * k});
+    layout.middle.adjust(0, 0, 0, -30 * k);
+}
+
 bool place(StageLayout& layout, const Scenario& scenario, CardStyle style, double exponent) {
     if (layout.rackSize < layout.workers)
         return placeInRacks(layout, scenario, style);
@@ -213,10 +277,14 @@ void setMarkScale(StageLayout& layout) {
             const Rank first = rank / layout.rackSize * layout.rackSize;
             const double gap
                 = layout.path({rank, first + (rank - first + 1) % layout.rackSize}).length();
-            scale = std::min(scale, gap / (layout.twoWay ? 42 : 34));
+            scale = std::min(scale,
+                gap
+                    / (style == CardStyle::Round ? 62
+                            : layout.twoWay      ? 42
+                                                 : 34));
         }
     if (layout.topology == Topology::Neighbours && layout.workers > 8)
-        scale = std::min(scale, 0.45); // two lanes of tiles would not fit
+        scale = std::min(scale, 0.45); // two lanes of marks would not fit
     const bool keepsStacks
         = style != CardStyle::Disc && !layout.hasTrees() && layout.topology != Topology::Neighbours;
     layout.markScale = keepsStacks ? std::max(scale, 0.5) : scale;
@@ -265,20 +333,6 @@ void placeFrame(StageLayout& layout, const std::vector<KeyEntry>& entries, doubl
         QPointF(area.right() - margin, layout.legend.top()));
 }
 
-void placeTray(StageLayout& layout) {
-    const double k = layout.frameScale;
-    const QRectF body = layout.body;
-    if (body.width() > 1.9 * body.height()) {
-        const double width = std::min(112 * k, 0.27 * body.width());
-        layout.inset = {body.right() - width, body.top() + 4 * k, width, body.height() - 8 * k};
-        layout.body.adjust(0, 0, -width - 8 * k, 0);
-    } else {
-        const double height = std::min(72 * k, 0.3 * body.height());
-        layout.inset = {body.left(), body.bottom() - height, body.width(), height - 2 * k};
-        layout.body.adjust(0, 0, 0, -height - 2 * k);
-    }
-}
-
 } // namespace
 
 QPointF cardEdge(const CardPlace& card, const QPointF& from, const QPointF& other) {
@@ -286,7 +340,7 @@ QPointF cardEdge(const CardPlace& card, const QPointF& from, const QPointF& othe
     const double length = std::hypot(d.x(), d.y());
     if (length <= 0)
         return from;
-    if (card.style == CardStyle::Disc)
+    if (card.style == CardStyle::Disc || card.style == CardStyle::Round)
         return from + d * (card.rect.width() / 2 / length);
     double t = 1;
     if (d.x() != 0)
@@ -294,6 +348,20 @@ QPointF cardEdge(const CardPlace& card, const QPointF& from, const QPointF& othe
     if (d.y() != 0)
         t = std::min(t, ((d.y() > 0 ? card.rect.bottom() : card.rect.top()) - from.y()) / d.y());
     return from + d * t;
+}
+
+QRectF StageLayout::contributionRect(const CardPlace& card) const {
+    const QPointF offset = card.rect.center() - body.center();
+    const double height = card.rect.height(),
+                 size = std::min(height, std::max(19.0, 0.27 * height));
+    if (card.style == CardStyle::Disc)
+        return around(card.rect.center()
+                - offset * (1.2 * size / std::max(1.0, std::hypot(offset.x(), offset.y()))),
+            {size, size});
+    const double reach = card.style == CardStyle::Round ? 0.36 * (1 + size / height) : 0.5;
+    const QPointF corner(offset.x() < -1 ? -card.rect.width() : card.rect.width(),
+        offset.y() > 1 ? height : -height);
+    return around(card.rect.center() + corner * reach, {size, size});
 }
 
 double StageLayout::dotRadius() const {
@@ -353,8 +421,6 @@ StageLayout layoutNetwork(const Scenario& scenario, const QRectF& area, double w
     layout.plain = plain;
     layout.area = area;
     placeFrame(layout, stageKey(scenario, CardStyle::Full), words);
-    if (supports(scenario, Capability::BuiltInMessages) && isEager(executedKind(scenario)))
-        placeTray(layout);
     layout.topology = topologyOf(executedKind(scenario));
     if (!supports(scenario, Capability::BuiltInMessages) && layout.topology != Topology::Grid)
         layout.topology = Topology::Mesh;
@@ -379,8 +445,12 @@ StageLayout layoutNetwork(const Scenario& scenario, const QRectF& area, double w
     const double largest = std::clamp(std::min(area.width() / 520, area.height() / 230), 0.9, 4.0);
     if (placeInGrid(layout, scenario, largest))
         return layout;
-    placeNodes(layout, scenario, largest);
-    if (!centreIsFree(layout))
+    const bool isRound = placeRound(layout, scenario);
+    if (!isRound)
+        placeNodes(layout, scenario, largest);
+    if (isRound)
+        placeSumScale(layout);
+    else if (!centreIsFree(layout))
         layout.traffic = TrafficPlace::LegendRow;
     else if (const double wider = centreWidth * layout.frameScale - layout.middle.width();
              wider > 0 && layout.traffic == TrafficPlace::Middle)

@@ -15,8 +15,9 @@
 
 namespace ringside {
 
-/// What a node's card has room for: everything; the same in small; name and icon; a dot.
-enum class CardStyle { Full, Compact, Words, Disc };
+/// What a node's card has room for: everything; the same in small; a circle with sectors; name and
+/// icon; a dot.
+enum class CardStyle { Full, Compact, Round, Words, Disc };
 
 /// Where the sentence about traffic stands.
 enum class TrafficPlace { Middle, LegendRow };
@@ -36,6 +37,16 @@ struct CardMetrics {
     double band = 0; ///< at the bottom, for communication that overlaps another state
 };
 CardMetrics cardMetrics(const CardPlace&);
+
+/// The inside of a round worker in diameters, for the GUI and for web pages.
+struct RoundMetrics {
+    double outer = 0.465, inner = 0.285; ///< radii of the sectors
+    double thinInner = 0.385; ///< of progress, and of the sectors of a waiting worker
+    double gap = 0.028; ///< between sectors
+    double name = 0.21, note = 0.135, icon = 0.17;
+    double line = 0.2; ///< from the name to the icon above it, and to the note below it
+};
+inline constexpr RoundMetrics roundMetrics;
 
 /// A rack, where workers stand in several.
 struct RackPlace {
@@ -68,7 +79,7 @@ struct StageScene;
 struct StageLayout {
     QRectF area, header, body, legend;
     QRectF middle; ///< free of cards: traffic sentence, or the words before the first run
-    QRectF inset; ///< beside or below the body: the tray of eager-SGD
+    QRectF sumScale; ///< inside a ring, where there is space: the key to the sectors' shades
     int keyRows = 1; ///< in `legend`
     /// Each server's one link, from where the workers' links meet to its card.
     std::vector<QLineF> trunks;
@@ -93,7 +104,7 @@ struct StageLayout {
     GridPlaces grid;
     /// By worker, where links would otherwise cross cards: they end in front of its card.
     std::vector<QLineF> ports;
-    /// The scene at rest, which takes the place of links, groups and the inset.
+    /// The scene at rest, which takes the place of links and groups.
     std::shared_ptr<const StageScene> scene;
     QRectF notes; ///< below a scene: its caption, and the badges of nodes
     double keyScale() const { return std::max(frameScale, 14.0 / 12); }
@@ -103,6 +114,8 @@ struct StageLayout {
     bool isBetweenRacks(Link link) const {
         return (!racks.empty() || isGrid()) && link.from / rackSize != link.to / rackSize;
     }
+    /// Where a worker's contribution to a partial allreduce is marked: at its outer corner.
+    QRectF contributionRect(const CardPlace&) const;
     /// Of a message that is drawn as a dot.
     double dotRadius() const;
     /// The lane of a link from edge of card to edge of card, or to the start of a server's trunk.

@@ -17,7 +17,7 @@ QPointF polarPoint(double radius, double turns) {
 }
 
 Polygon circlePolygon(double radius) {
-    constexpr int corners = 28;
+    constexpr int corners = 36;
     Polygon points;
     for (int i = 0; i < corners; ++i)
         points.push_back(polarPoint(radius, double(i) / corners));
@@ -40,13 +40,13 @@ Polygon roundedPolygon(double width, double height, double radius) {
     return points;
 }
 
-Polygon gearPolygon() {
-    constexpr int teeth = 8;
+/// Three quarters of a ring, like the progress of a round worker.
+Polygon progressPolygon() {
+    constexpr int steps = 18;
     Polygon points;
-    for (int tooth = 0; tooth < teeth; ++tooth)
-        for (const auto& [radius, offset] :
-            {std::pair{0.36, -0.3}, {0.5, -0.19}, {0.5, 0.19}, {0.36, 0.3}})
-            points.push_back(polarPoint(radius, (tooth + offset) / teeth));
+    for (int i = -steps; i <= steps + 1; ++i)
+        points.push_back(i <= 0 ? polarPoint(0.4, 0.5 + 0.75 * i / steps)
+                                : polarPoint(0.24, 0.5 - 0.75 * (i - 1) / steps));
     return points;
 }
 
@@ -62,21 +62,6 @@ Polygon starPolygon(int arms, double length, double thickness, double firstTurn)
     return points;
 }
 
-Polygon checkPolygon() {
-    return {
-        {-0.46, 0.06}, {-0.32, -0.08}, {-0.14, 0.1}, {0.32, -0.38}, {0.47, -0.24}, {-0.14, 0.39}};
-}
-
-Polygon arrowPolygon() {
-    return {{-0.48, -0.1}, {0.04, -0.1}, {0.04, -0.38}, {0.5, 0}, {0.04, 0.38}, {0.04, 0.1},
-        {-0.48, 0.1}};
-}
-
-Polygon downArrowPolygon() {
-    return {{-0.1, -0.48}, {0.1, -0.48}, {0.1, -0.16}, {0.34, -0.16}, {0, 0.24}, {-0.34, -0.16},
-        {-0.1, -0.16}};
-}
-
 void addScaled(Symbol& to, const Symbol& symbol, double scale) {
     for (SymbolShape shape : symbol.shapes) {
         for (Polygon& polygon : shape.polygons)
@@ -87,23 +72,16 @@ void addScaled(Symbol& to, const Symbol& symbol, double scale) {
 }
 
 ActivityStyle styleWithIcon(Ink fill, Ink text, std::vector<Polygon> icon) {
-    return {fill, text, {{{fill == Ink::SendingCard ? Ink::Sending : text, std::move(icon)}}}};
+    const Ink ink = fill == Ink::SendingCard ? Ink::Sending
+        : fill == Ink::Computing             ? Ink::Secondary
+                                             : text;
+    return {fill, text, {{{ink, std::move(icon)}}}};
 }
 
-/// Slices that would be too thin to count merge into one block.
-std::vector<Polygon> slicePolygons(int count, int height, double width) {
-    constexpr int maxSeparate = 8;
-    constexpr double margin = 0.11, bottom = 0.5 - margin;
-    const double pitch = (1 - 2 * margin) / height, half = width / 2 - std::min(margin, width / 6);
-    if (height > maxSeparate)
-        return {rectanglePolygon(-half, bottom - std::max(count * pitch, 0.05), half, bottom)};
-    std::vector<Polygon> slices;
-    slices.reserve(std::size_t(count));
-    for (int i = 0; i < count; ++i)
-        slices.push_back(
-            rectanglePolygon(-half, bottom - (i + 0.74) * pitch, half, bottom - i * pitch));
-    return slices;
-}
+constexpr std::array<std::uint32_t, 8> lightSums{
+    0xC0D8F1, 0xA5C7EB, 0x87B4E2, 0x68A1D9, 0x4A8ECF, 0x2470B8, 0x175695, 0x0B3A6D};
+constexpr std::array<std::uint32_t, 8> darkSums{
+    0x294462, 0x2A4D75, 0x2B5788, 0x2B609B, 0x2A6AB0, 0x5A9FE0, 0x93C2F0, 0xD3E7FC};
 
 } // namespace
 
@@ -139,18 +117,31 @@ QColor colorOf(Ink ink, const Theme& theme) {
         return textOn(straggler());
     case Ink::Stale:
         return theme.soft(theme.secondary, 0.36);
-    case Ink::Paper:
-        return QColor(theme.dark ? 0xEEF1F5 : 0xFFFFFF);
-    case Ink::PaleSlice:
-        return QColor(0xA9B3BF);
-    case Ink::ComputingCard: // equally bright, so that a change between the two is no flash
-        return QColor(theme.dark ? 0x424242 : 0xDCDCDA);
-    case Ink::SendingCard:
-        return QColor(theme.dark ? 0x174676 : 0xBDE0FC);
-    case Ink::Slice:
+    case Ink::Neutral:
+        return QColor(theme.dark ? 0x8593A5 : 0x7C8CA1);
+    case Ink::Forward:
+        return QColor(theme.dark ? 0x5E6875 : 0xA2AEBD);
+    case Ink::Tail:
+        return theme.soft(theme.sending, 0.6);
+    case Ink::SendingCard: // as bright as Computing, so that a change between the two is no flash
+        return QColor(theme.dark ? 0x142A44 : 0xE4F1FE);
+    case Ink::FirstSum:
+    case Ink::CompleteSum:
         break;
     }
-    return QColor(0x11151A);
+    return QColor(
+        (theme.dark ? darkSums : lightSums)[std::size_t(ink) - std::size_t(Ink::FirstSum)]);
+}
+
+Ink sumInk(int count, int all) {
+    constexpr int first = int(Ink::FirstSum), steps = int(Ink::CompleteSum) - first;
+    if (count <= 0)
+        return Ink::Panel;
+    return count >= all ? Ink::CompleteSum : Ink(first + steps * (count - 1) / (all - 1));
+}
+
+Ink textOnSum(Ink shade) {
+    return int(shade) > int(Ink::FirstSum) + 4 ? Ink::Panel : Ink::Text;
 }
 
 double estimatedWidth(const QString& text, double pixels) {
@@ -174,82 +165,64 @@ double estimatedWidth(const QString& text, double pixels) {
 const ActivityStyle& activityStyle(Activity activity) {
     using enum Ink;
     static const std::array<ActivityStyle, activityCount> styles{
-        styleWithIcon(ComputingCard, Text, {gearPolygon(), circlePolygon(0.16)}),
-        styleWithIcon(SendingCard, Text, {arrowPolygon()}),
+        styleWithIcon(Computing, Text, {progressPolygon()}), styleWithIcon(SendingCard, Text, {}),
         styleWithIcon(Waiting, OnWaiting,
             {rectanglePolygon(-0.33, -0.4, -0.08, 0.4), rectanglePolygon(0.08, -0.4, 0.33, 0.4)}),
-        styleWithIcon(Inactive, OnInactive, {checkPolygon()}),
+        styleWithIcon(Inactive, OnInactive, {roundedPolygon(0.6, 0.6, 0.08)}),
         styleWithIcon(Inactive, OnInactive, {starPolygon(6, 0.48, 0.13, 0.25)}),
         styleWithIcon(Inactive, OnInactive, {starPolygon(4, 0.5, 0.2, 0.125)}),
         styleWithIcon(Inactive, OnInactive, {}),
         styleWithIcon(
-            SendingCard, Text, {downArrowPolygon(), rectanglePolygon(-0.42, 0.32, 0.42, 0.48)})};
+            SendingCard, Text, {circlePolygon(0.22), rectanglePolygon(-0.42, 0.32, 0.42, 0.48)})};
     return styles[std::size_t(activity)];
 }
 
 Symbol activitySwatch(Activity activity) {
     const ActivityStyle& style = activityStyle(activity);
-    Symbol swatch = boxSymbol(style.fill, style.fill == Ink::Waiting ? style.fill : Ink::Link, 1.4);
-    addScaled(swatch, style.icon, 0.68);
+    Symbol swatch{{{Ink::Neutral, {circlePolygon(0.5)}}, {style.fill, {circlePolygon(0.45)}}}};
+    addScaled(swatch, style.icon, 0.62);
     return swatch;
 }
 
 Symbol contributionSymbol(Contribution contribution, int staleness) {
     const QString label = staleness <= 0 ? QString()
         : staleness > 99                 ? QStringLiteral("+")
-                                         : QStringLiteral("+%1").arg(staleness);
-    const std::vector<Polygon> ring{circlePolygon(0.5), circlePolygon(0.42)};
+                                         : QString::number(staleness);
     switch (contribution) {
     case Contribution::Fresh:
-        return {{{Ink::Text, {circlePolygon(0.5)}}}, 1, label, Ink::Panel};
+        return {{{sumInk(3, 8), {circlePolygon(label.isEmpty() ? 0.25 : 0.5)}}}, 1, label};
     case Contribution::Stale:
-        return {{{Ink::Stale, {circlePolygon(0.46)}}, {Ink::Text, ring}}, 1, label};
+        return {{{Ink::Text, {circlePolygon(0.5)}}}, 1, label, Ink::Panel};
     case Contribution::Skipped:
-        return {{{Ink::Straggler, ring}, {Ink::Straggler, {starPolygon(4, 0.3, 0.11, 0.125)}}}};
+        return {{{Ink::Straggler, {starPolygon(4, 0.42, 0.15, 0.125)}}}};
     case Contribution::Pending:
         break;
     }
-    return {{{Ink::Link, ring}}};
+    return {{{Ink::Link, {circlePolygon(0.25), circlePolygon(0.19)}}}};
 }
 
-Symbol stackSymbol(int count, int height, double width) {
-    const Polygon outline = roundedPolygon(width, 1, 0.1);
-    if (count >= height) {
-        Symbol complete{{{Ink::Paper, {outline}},
-                            {Ink::Slice, {roundedPolygon(std::max(0.05, width - 0.1), 0.9, 0.07)}}},
-            width};
-        addScaled(complete, {{{Ink::Paper, {checkPolygon()}}}}, 0.66 * std::min(1.0, width));
-        return complete;
+Symbol sumScaleSymbol(int all) {
+    constexpr double pitch = 1.5;
+    const int cells = std::min(all, int(lightSums.size()));
+    Symbol scale{{}, cells * pitch};
+    for (int cell = 0; cell < cells; ++cell) {
+        const double left = cell * pitch - scale.width / 2;
+        scale.shapes.push_back({sumInk(cell + 1, cells),
+            {rectanglePolygon(left + 0.05, -0.5, left + pitch - 0.05, 0.5)}});
     }
-    Symbol stack{{{Ink::Paper, {outline}}}, width};
-    if (count > 0)
-        stack.shapes.push_back({Ink::Slice, slicePolygons(count, height, width)});
-    return stack;
-}
-
-Symbol messageSymbol(int count, int height, double width, const QString& label) {
-    constexpr double inner = 0.66;
-    Symbol tile{
-        {{Ink::Panel, {roundedPolygon(width + 0.1, 1.1, 0.25)}}, // separates overlapping ones
-            {Ink::Sending, {roundedPolygon(width, 1, 0.2)}}},
-        width};
-    if (count > 0) {
-        addScaled(tile, stackSymbol(count, height, (width - 1 + inner) / inner), inner);
-    } else {
-        tile.label = label;
-        tile.labelInk = Ink::OnSending;
-    }
-    return tile;
+    return scale;
 }
 
 Symbol roundMessageSymbol(const QString& label) {
-    return {{{Ink::Sending, {circlePolygon(0.5)}}}, 1, label, Ink::OnSending};
+    return {{{Ink::Panel, {circlePolygon(0.56)}}, // separates overlapping messages
+                {Ink::Sending, {circlePolygon(0.5)}}},
+        1, label, Ink::OnSending};
 }
 
-Symbol indexSymbol(const QString& index) {
-    Symbol disc{{{Ink::Panel, {circlePolygon(0.5)}}, {Ink::Text, {circlePolygon(0.44)}}}, 1, index};
-    disc.labelInk = Ink::Panel;
-    return disc;
+Symbol squareMessageSymbol(const QString& label) {
+    return {{{Ink::Panel, {roundedPolygon(1.06, 1.06, 0.25)}},
+                {Ink::Sending, {roundedPolygon(0.96, 0.96, 0.2)}}},
+        1, label, Ink::OnSending};
 }
 
 Symbol controlMessageSymbol() {
@@ -257,10 +230,8 @@ Symbol controlMessageSymbol() {
 }
 
 Symbol compressedMessageSymbol(double share) {
-    Symbol tile = boxSymbol(Ink::Panel, Ink::Sending);
-    const double side = std::clamp(std::sqrt(share), 0.2, 1.0);
-    tile.shapes.push_back({Ink::Sending, {roundedPolygon(side, side, 0.05)}});
-    return tile;
+    return {{{Ink::Sending, {circlePolygon(0.5)}}, {Ink::Panel, {circlePolygon(0.43)}},
+        {Ink::Sending, {circlePolygon(std::clamp(std::sqrt(share), 0.2, 1.0) / 2)}}}};
 }
 
 Symbol dotSymbol(Ink ink) {
@@ -274,12 +245,7 @@ Symbol crossSymbol(Ink ink) {
 Symbol boxSymbol(Ink fill, Ink border, double width, const QString& label) {
     return {{{border, {roundedPolygon(width, 1, 0.2)}},
                 {fill, {roundedPolygon(width - 0.14, 0.86, 0.14)}}},
-        width, label, Ink::Slice};
-}
-
-Symbol cardPartSymbol(Ink ink) {
-    return {{{Ink::ComputingCard, {roundedPolygon(1, 1, 0.2)}},
-        {ink, {roundedPolygon(0.5, 0.6, 0.08)}}}};
+        width, label};
 }
 
 Symbol dashedLineSymbol() {

@@ -29,18 +29,24 @@ enum class Ink : std::uint8_t {
     Straggler,
     OnStraggler,
     Stale,
-    Paper, ///< behind what a node holds, in both themes
-    Slice, ///< on paper
-    PaleSlice,
-    ComputingCard, ///< pale, like SendingCard, so that messages are the strongest marks
-    SendingCard
+    Neutral, ///< progress, and what a node owns
+    Forward, ///< a stronger shade of Computing, for the forward passes of a schedule
+    Tail, ///< of a message
+    SendingCard, ///< a tint of Sending, so that messages are the strongest marks
+    FirstSum, ///< the shades of a sum; see sumInk()
+    CompleteSum = FirstSum + 7
 };
-inline constexpr std::array<std::string_view, 20> inkNames{"text", "secondary", "panel", "link",
+inline constexpr std::array<std::string_view, 27> inkNames{"text", "secondary", "panel", "link",
     "computing", "on-computing", "sending", "on-sending", "waiting", "on-waiting", "inactive",
-    "on-inactive", "straggler", "on-straggler", "stale", "paper", "slice", "pale-slice",
-    "computing-card", "sending-card"};
+    "on-inactive", "straggler", "on-straggler", "stale", "neutral", "forward", "tail",
+    "sending-card", "sum-0", "sum-1", "sum-2", "sum-3", "sum-4", "sum-5", "sum-6", "sum-7"};
 
 QColor colorOf(Ink, const Theme&);
+/// The shade of a sum of `count` out of `all` gradients. Only a complete sum has the strongest.
+Ink sumInk(int count, int all);
+Ink textOnSum(Ink shade);
+/// A chunk shows its count where a complete sum has at most this many gradients.
+inline constexpr int maxCountedSum = 4;
 
 /// Polygons that are filled together by the even-odd rule.
 struct SymbolShape {
@@ -87,16 +93,16 @@ Symbol activitySwatch(Activity);
 /// What a worker added to one partial allreduce.
 enum class Contribution : std::uint8_t { Pending, Fresh, Stale, Skipped };
 inline constexpr int contributionCount = 4;
-/// `staleness` above 0 is written in the symbol, as "+1".
+/// A small pale dot if fresh, a dark disc with `staleness` if stale, and a cross if skipped.
 Symbol contributionSymbol(Contribution, int staleness = 0);
 
-/// A chunk with one slice for each of `count` summed gradients. At `height` it is complete.
-Symbol stackSymbol(int count, int height, double width = 1);
-/// A message. Where `count` is positive, it carries that stack.
-Symbol messageSymbol(int count, int height, double width = 1, const QString& label = {});
+/// The shades of the sums of 1 to `all` gradients, side by side.
+Symbol sumScaleSymbol(int all);
+/// Messages are round, except for weights and activations.
 Symbol roundMessageSymbol(const QString& label);
-/// A disc with the index of a chunk.
-Symbol indexSymbol(const QString& index);
+Symbol squareMessageSymbol(const QString& label);
+/// The greatest length and the half width of a message's tail, in radii of the message.
+inline constexpr double tailLength = 4.5, tailWidth = 0.62;
 Symbol controlMessageSymbol();
 /// `share` of the full size, inside an outline of that size.
 Symbol compressedMessageSymbol(double share);
@@ -105,8 +111,6 @@ Symbol dotSymbol(Ink);
 Symbol crossSymbol(Ink);
 /// A rounded rectangle with a border, for keys.
 Symbol boxSymbol(Ink fill, Ink border, double width = 1, const QString& label = {});
-/// A block as it appears on a computing node, for keys.
-Symbol cardPartSymbol(Ink);
 Symbol dashedLineSymbol();
 
 } // namespace ringside
