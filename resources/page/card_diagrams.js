@@ -83,6 +83,7 @@ function paintSectors(pen, [x, y, d, inner, k], { diagram, numbers, activity, do
   };
   if (diagram === 's') {
     const [all, ...stacks] = numbers, size = (outer - inner) * d;
+    fillCell(0, 1, 1, ink('panel'));
     stacks.forEach((count, i) => {
       fillCell(i, stacks.length, 1, sumColours(count, all)[0]);
       paintSumCount(pen, count, all, [...point((outer + inner) / 2, (i + 0.5) / stacks.length), size, size, k]);
@@ -106,7 +107,7 @@ function paintRoundDiagram({ pen, look, k, text, rect: [left, top, d] }) {
   const waits = style.fill === 'waiting', wide = look.diagram === 's' && !waits, inner = wide ? sizes.inner : sizes.thinInner;
   if (look.diagram) paintSectors(pen, [x, y, d, inner, k], look);
   if (look.diagram !== 'p' || look.activity !== 0) paintSymbol(pen, style.icon, x, y - Math.max(step, 10), sizes.icon * d);
-  [look.name, look.name.slice(1)].some(name => paintFitted(pen, name, [x, y, sizes.name * d, 2 * inner * d], text, 'center'));
+  [look.name, look.name.slice(1)].some(name => paintFitted(pen, name, [x, y, sizes.name * d, 1.7 * sizes.inner * d], text, 'center'));
   const note = look.diagram === 't' && !waits ? String(look.numbers[0]) : look.note;
   if (!wide && step >= MIN_TEXT) paintFitted(pen, note, [x, y + step, sizes.note * d, 1.6 * inner * d], text, 'center', false);
 }

@@ -108,8 +108,8 @@ function paintPills(pen, [[x, y, w, h], style, scale], look, width) {
   const pill = (/** @type {string} */ text, /** @type {number} */ middle, /** @type {boolean} */ straggler) => {
     const size = Math.max(MIN_TEXT, (straggler ? 11.5 : 10) * k), half = widthOf(text, size, true) / 2 + 0.7 * size;
     const offset = x + w / 2 - width / 2, reach = 0.58 * w + half;
-    const beside = style === ROUND_CARD && Math.abs(offset) >= w && Math.abs(offset) + reach + half <= width / 2;
-    const centre = beside ? [x + w / 2 + Math.sign(offset) * reach, y + h / 2 + (straggler ? -0.7 : 0.7) * size] : [x + w / 2, middle];
+    const outward = style === ROUND_CARD && Math.abs(offset) >= w ? Math.sign(offset) : 0, beside = outward && Math.abs(offset) + reach + half <= width / 2;
+    const centre = beside ? [x + w / 2 + outward * reach, y + h / 2 + (straggler ? -0.7 : 0.7) * size] : [x + w / 2 + outward * 0.8 * half, middle];
     paintPill(pen, text, [...centre, size, width], straggler);
   };
   if (look.badge) pill(style === DOT_CARD ? `${look.name} ${look.badge}` : look.badge, small && y < 14 * k ? y + h + 11 * k : y - (small ? 9 : 6) * k, true);

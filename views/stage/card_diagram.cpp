@@ -183,7 +183,7 @@ public:
             paintSymbol(m_painter, activity.icon, m_centre - QPointF(0, std::max(line, 10.0)),
                 roundMetrics.icon * m_diameter, m_style.theme);
         m_painter.setPen(m_style.color(activity.text));
-        if (!write(name, 0, roundMetrics.name, 2 * m_inner, true))
+        if (!write(name, 0, roundMetrics.name, 1.7 * roundMetrics.inner, true))
             write(name.mid(1), 0, roundMetrics.name, 1, true);
         if (m_inner == roundMetrics.thinInner && line >= minTextPixels)
             write(m_node.track && m_node.activity() != Activity::Waiting
@@ -251,6 +251,7 @@ private:
         if (m_node.activity() != Activity::Waiting)
             m_inner = roundMetrics.inner;
         const auto cells = double(m_node.stacks.size());
+        fillSector(0, 1, m_style.theme.panel);
         const double half = (roundMetrics.outer - m_inner) / 2;
         for (std::size_t i = 0; i < m_node.stacks.size(); ++i) {
             fillCell(double(i), cells, 1, sumInk(m_node.stacks[i], m_node.stackHeight));

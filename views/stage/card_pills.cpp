@@ -27,16 +27,17 @@ void paintPill(QPainter& painter, const StageStyle& style, const QPointF& centre
     painter.drawText(box, Qt::AlignCenter | Qt::TextSingleLine | Qt::TextDontClip, words);
 }
 
-/// Beside a round worker, outside its ring, if there is space. Otherwise at `fallback`.
+/// Beside a round worker, outside its ring, if there is space. Otherwise near `fallback`.
 QPointF pillCentre(const StageStyle& style, const CardPlace& place, const QString& text,
     const QRectF& area, const QPointF& fallback) {
     const QFont font = style.sized(11.5, true);
     const double half = QFontMetricsF(font).horizontalAdvance(text) / 2 + 0.7 * font.pixelSize();
     const QPointF centre = place.rect.center(), offset = centre - area.center();
     const double reach = 0.58 * place.rect.width() + half;
-    if (place.style != CardStyle::Round || std::abs(offset.x()) < place.rect.width()
-        || std::abs(offset.x()) + reach + half > area.width() / 2)
+    if (place.style != CardStyle::Round || std::abs(offset.x()) < place.rect.width())
         return fallback;
+    if (std::abs(offset.x()) + reach + half > area.width() / 2)
+        return fallback + QPointF(std::copysign(0.8 * half, offset.x()), 0);
     return centre
         + QPointF(std::copysign(reach, offset.x()),
             std::copysign(0.7 * font.pixelSize(), fallback.y() - centre.y()));

@@ -50,7 +50,7 @@ public:
                 counts[std::size_t(eagerChunkOf(message, index))]
                     = std::min(slices + 1, index.workers);
         }
-        return known && node.state != NodeState::Compute ? counts : std::vector<int>();
+        return known ? counts : std::vector<int>();
     }
     int slicesIn(
         std::size_t message, const RoundSlice& slice, const SliceIndex& index) const override {

@@ -185,16 +185,19 @@ bool placeOnEllipse(StageLayout& layout, CardStyle style, double stretch, double
 /// A circle where its workers are legible, else an ellipse. Python calls and the residuals of
 /// compression need the width of a card.
 bool placeRound(StageLayout& layout, const Scenario& scenario) {
-    const bool isCircular = layout.topology == Topology::Ring
+    const bool isCircular = layout.topology == Topology::Ring || layout.topology == Topology::Racks
         || layout.topology == Topology::Neighbours || layout.topology == Topology::Mesh;
     if (!isCircular || layout.workers < 2 || layout.rackSize < layout.workers
         || !supports(scenario, Capability::BuiltInMessages)
         || scenario.architecture.compression != Compression::None)
         return false;
     const double legible = layout.workers <= maxCountedSum ? 78 : layout.workers <= 8 ? 62 : 42;
-    for (const double minDiameter : {legible, 0.85 * legible, 38.0})
-        for (const double stretch : {1.0, 1.3, 1.7, 2.3})
-            if (placeOnEllipse(layout, CardStyle::Round, stretch, minDiameter))
+    const double minStretch = layout.topology == Topology::Mesh ? 1.5 : 1; // for crossing links
+    for (const double minDiameter :
+        {legible, std::max(38.0, 0.85 * legible), std::max(38.0, 0.74 * legible), 38.0})
+        for (const double stretch : {1.0, 1.3, 1.7, 2.3, 3.0})
+            if (placeOnEllipse(
+                    layout, CardStyle::Round, std::max(stretch, minStretch), minDiameter))
                 return true;
     return layout.workers > 16
         && (placeOnEllipse(layout, CardStyle::Disc, 1, 12)
@@ -267,6 +270,9 @@ void setMarkScale(StageLayout& layout) {
     const CardStyle style = layout.cards.empty() ? CardStyle::Disc : layout.cards.front().style;
     double scale
         = std::min((style == CardStyle::Words ? 0.75 : 1) * layout.scale, 1.15 * layout.frameScale);
+    if (style == CardStyle::Round)
+        scale = std::min(scale,
+            std::max(0.7, (layout.twoWay && layout.workers > 2 ? 0.6 : 0.85) * layout.frameScale));
     if (layout.hasTrees()) {
         scale = layout.discRadius / 21;
         for (Rank rank = 1; rank < layout.workers; ++rank)
@@ -359,6 +365,10 @@ QRectF StageLayout::contributionRect(const CardPlace& card) const {
                 - offset * (1.2 * size / std::max(1.0, std::hypot(offset.x(), offset.y()))),
             {size, size});
     const double reach = card.style == CardStyle::Round ? 0.36 * (1 + size / height) : 0.5;
+    if (card.style == CardStyle::Round && std::abs(offset.x()) < height / 2) // clear of its labels
+        return around(
+            card.rect.center() + QPointF(1.3, std::copysign(0.5, offset.y())) * reach * height,
+            {size, size});
     const QPointF corner(offset.x() < -1 ? -card.rect.width() : card.rect.width(),
         offset.y() > 1 ? height : -height);
     return around(card.rect.center() + corner * reach, {size, size});

@@ -43,7 +43,7 @@ struct RoundMetrics {
     double outer = 0.465, inner = 0.285; ///< radii of the sectors
     double thinInner = 0.385; ///< of progress, and of the sectors of a waiting worker
     double gap = 0.028; ///< between sectors
-    double name = 0.21, note = 0.135, icon = 0.17;
+    double name = 0.24, note = 0.135, icon = 0.17;
     double line = 0.2; ///< from the name to the icon above it, and to the note below it
 };
 inline constexpr RoundMetrics roundMetrics;
