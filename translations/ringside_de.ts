@@ -16315,10 +16315,10 @@ Fashion-MNIST-Bilder: Zalando SE, MIT-Lizenz.</translation>
         <translation>Gradientenbilanz</translation>
     </message>
     <message>
-        <source>Filled: on time. Half filled: late. Number: staleness. Hollow: no gradient.
-Cross: dropped. Underlined: result dropped. Tinted column: full round.</source>
-        <translation>Gefüllt: rechtzeitig. Halb gefüllt: zu spät. Zahl: Staleness. Leer: kein Beitrag.
-Kreuz: verworfen. Unterstrichen: Ergebnis verworfen. Getönte Spalte: volle Runde.</translation>
+        <source>Small dot: fresh. Number: staleness. Cross: skipped.
+Square: dropped. Underlined: result dropped. Tinted column: full round.</source>
+        <translation>Kleiner Punkt: frisch. Zahl: Staleness. Kreuz: ausgelassen.
+Quadrat: verworfen. Unterstrichen: Ergebnis verworfen. Getönte Spalte: volle Runde.</translation>
     </message>
 </context>
 <context>

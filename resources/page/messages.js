@@ -117,23 +117,6 @@ function paintTail(pen, { x, y, dx, dy, radius, travelled }) {
   if (length > radius) pen.fill(poly([[x - dy * half, y + dx * half], [x + dy * half, y - dx * half], [x - dx * length, y - dy * length]]) + 'z', ink('tail'));
 }
 
-/** @type {number} */ wide, /** @type {number} */ high) => box(x - wide / 2, y - high / 2, wide, high, 0.2 * high);
-  if (message.mark === TRIANGLE) { paintSymbol(pen, symbols.control, x, y, h); return; }
-  pen.fill(tile(w + 0.1 * h, 1.1 * h), ink('panel'));
-  pen.fill(tile(w, h), ink('sending'));
-  if (message.compressed) {
-    const side = h * clamp(Math.sqrt(message.bytes / Math.max(round.largest, round.run.gradientBytes)), 0.2, 1);
-    pen.fill(tile(0.86 * h, 0.86 * h), ink('panel'));
-    pen.fill(tile(side, side), ink('sending'));
-  } else if (message.slices) paintStack(pen, message.slices, round.stackHeight, [x, y, w - 0.34 * h, 0.66 * h]);
-  else paintLabel(pen, labelled ? message.label : message.mark === SQUARE ? 'w' : '', [x, y, w, h], 'on-sending');
-  if (!message.slices || message.compressed || message.label[0] !== 'c' || radius < MIN_TEXT || round.run.workers > 6) return;
-  const left = x + 1.4 * radius * dy, top = y - 1.4 * radius * dx, size = 1.3 * radius;
-  pen.fill(disc(left, top, 0.5 * size), ink('panel'));
-  pen.fill(disc(left, top, 0.44 * size), ink('text'));
-  paintLabel(pen, message.label.slice(1), [left, top, size, size], 'panel');
-}
-
 /**
  * @param {Pen} pen
  * @param {MessageRound} round

@@ -244,9 +244,8 @@ QString ContributionView::facts() const {
 QString ContributionView::factsAt(const QPointF& pixel) const {
     const QPointF point = pixel / m_scale;
     if (m_layout.key.contains(point))
-        return tr(
-            "Filled: on time. Half filled: late. Number: staleness. Hollow: no gradient.\nCross: "
-            "dropped. Underlined: result dropped. Tinted column: full round.");
+        return tr("Small dot: fresh. Number: staleness. Cross: skipped.\nSquare: "
+                  "dropped. Underlined: result dropped. Tinted column: full round.");
     if (shows() && m_layout.ledger.contains(point))
         return wordsAt(pixel);
     // A narrow panel may elide the facts.

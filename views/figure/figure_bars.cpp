@@ -197,7 +197,7 @@ QColor barColour(BarFill fill, const Theme& theme, const QColor& hue) {
     case BarFill::Forward:
         return colorOf(Ink::Forward, theme);
     case BarFill::WeightGradient:
-        return colorOf(Ink::Neutral, theme);
+        return theme.secondary;
     case BarFill::Sending:
         return theme.fill(NodeState::Send);
     case BarFill::SendingPale:

@@ -152,17 +152,18 @@ private slots:
         bench.add(patternOfTwo(8));
         const QImage image = bench.picture();
         const Theme theme = Theme::light();
-        const QRgb solid = theme.text.rgb();
+        const QRgb pale
+            = colorOf(contributionSymbol(Contribution::Fresh).shapes[0].ink, theme).rgb();
         const auto at = [&](Rank worker, Step round, double x, double y) {
             const QPointF point = bench.view().pointOf({worker, round}) + QPointF(x, y);
             return image.pixel(point.toPoint());
         };
         for (Step round = 0; round < 8; ++round)
-            QCOMPARE(at(0, round, 3, 0), solid); // fresh
-        QCOMPARE(at(1, 0, -3, 0), solid);
+            QCOMPARE(at(0, round, 0, 0), pale); // fresh
+        QCOMPARE(at(1, 0, 0, 0), pale);
         const QColor cross(at(1, 1, 0, 0));
         QVERIFY(cross.red() > cross.blue() + 60); // skipped
-        QVERIFY(qGray(at(1, 2, 0, 5)) > 100 && at(1, 2, 0, 5) != theme.panel.rgb()); // stale: grey
+        QVERIFY(qGray(at(1, 2, -5, 0)) < 100); // stale: dark
         QVERIFY(at(1, 3, 6, -6) != at(1, 1, 6, -6)); // overwritten: on a square
     }
 
