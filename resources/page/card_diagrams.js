@@ -41,10 +41,12 @@ function paintSumCount(pen, count, all, [x, y, w, h, k]) {
 
 /** @param {CardArea} area */
 function paintStacks(area) {
-  const [all, ...stacks] = area.look.numbers, [x, y, w, h] = barOf(area.rect, 0.08), pitch = w / stacks.length, gap = Math.min(area.k, 0.1 * pitch);
+  const [all, ...stacks] = area.look.numbers, [left, y, full, h] = barOf(area.rect, 0.1), { k } = area;
+  const w = full * ([0.4, 0.6][stacks.length - 1] ?? 1), x = left + (full - w) / 2, pitch = w / stacks.length, gap = Math.min(k, 0.1 * pitch);
+  fillPart(area, [x - k, y - 2 * k, w + 2 * k, h + 4 * k], ink('panel'));
   stacks.forEach((count, i) => {
     fillPart(area, [x + i * pitch + gap, y, pitch - 2 * gap, h], sumColours(count, all)[0]);
-    paintSumCount(area.pen, count, all, [x + (i + 0.5) * pitch, y + h / 2, pitch - 2 * gap, h, area.k]);
+    paintSumCount(area.pen, count, all, [x + (i + 0.5) * pitch, y + h / 2, pitch - 2 * gap, h, k]);
   });
 }
 
@@ -83,7 +85,7 @@ function paintSectors(pen, [x, y, d, inner, k], { diagram, numbers, activity, do
   };
   if (diagram === 's') {
     const [all, ...stacks] = numbers, size = (outer - inner) * d;
-    fillCell(0, 1, 1, ink('panel'));
+    pen.stroke(disc(x, y, (outer + inner) / 2 * d), ink('panel'), size + (inner === symbols.round.inner ? 1.4 * symbols.round.gap * d : 0));
     stacks.forEach((count, i) => {
       fillCell(i, stacks.length, 1, sumColours(count, all)[0]);
       paintSumCount(pen, count, all, [...point((outer + inner) / 2, (i + 0.5) / stacks.length), size, size, k]);

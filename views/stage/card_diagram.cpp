@@ -103,7 +103,9 @@ private:
 
     void paintStacks() const {
         const auto count = double(m_node.stacks.size());
-        const QRectF box = barBox(0.08);
+        const double width = count == 1 ? 0.4 : count == 2 ? 0.6 : 1;
+        const QRectF box = spanOf(barBox(0.1), (1 - width) / 2, (1 + width) / 2);
+        fill(box.adjusted(-m_k, -2 * m_k, m_k, 2 * m_k), m_style.theme.panel);
         const double gap = std::min(m_k, 0.1 * box.width() / count);
         for (std::size_t i = 0; i < m_node.stacks.size(); ++i) {
             const QRectF cell
@@ -251,8 +253,11 @@ private:
         if (m_node.activity() != Activity::Waiting)
             m_inner = roundMetrics.inner;
         const auto cells = double(m_node.stacks.size());
-        fillSector(0, 1, m_style.theme.panel);
         const double half = (roundMetrics.outer - m_inner) / 2;
+        const double margin = m_inner == roundMetrics.inner ? 1.4 * roundMetrics.gap : 0;
+        m_painter.setPen(QPen(m_style.theme.panel, (2 * half + margin) * m_diameter));
+        m_painter.setBrush(Qt::NoBrush);
+        m_painter.drawEllipse(square(m_inner + half));
         for (std::size_t i = 0; i < m_node.stacks.size(); ++i) {
             fillCell(double(i), cells, 1, sumInk(m_node.stacks[i], m_node.stackHeight));
             const double angle = 2 * std::numbers::pi * (double(i) + 0.5) / cells;

@@ -127,6 +127,22 @@ private slots:
         }
     }
 
+    void aRingIsACircleWithSpaceForMessages() {
+        for (const int workers : {3, 4, 8, 16}) {
+            const StageLayout layout = layoutStage(
+                listedScenario(ArchitectureKind::EagerSolo, workers), {0, 0, 700, 530});
+            const auto radius = [&](const CardPlace& card) {
+                return QLineF(card.rect.center(), layout.body.center()).length();
+            };
+            for (const CardPlace& card : layout.cards) {
+                QVERIFY(card.style == CardStyle::Round);
+                QVERIFY(std::abs(radius(card) - radius(layout.cards[0])) < 0.5);
+                QVERIFY(layout.body.contains(layout.contributionRect(card)));
+            }
+            QVERIFY(layout.path({0, 1}).length() > layout.cards[0].rect.width() / 2);
+        }
+    }
+
     void sixTechniquesHaveSpaceForTheirRule() {
         using enum ArchitectureKind;
         for (const ArchitectureKind kind :

@@ -202,10 +202,11 @@ private slots:
                 const StageScene scene = step.scene();
                 const QRectF last = boxesAt(scene, Ink::Inactive, {}).back();
                 double filled = 0;
-                for (const QRectF& bar : boxesAt(scene, Ink::Text, step.slice.round.end))
+                for (const QRectF& bar : boxesAt(scene, Ink::CompleteSum, step.slice.round.end))
                     filled += bar.left() > last.left() - 1 ? bar.width() + 1 : 0;
                 QCOMPARE(filled, workers * last.width());
-                QVERIFY(boxesAt(scene, Ink::Text, step.slice.round.lastArrival - Time{1}).empty());
+                QVERIFY(boxesAt(scene, Ink::CompleteSum, step.slice.round.lastArrival - Time{1})
+                            .empty());
             }
     }
 
@@ -217,7 +218,8 @@ private slots:
             scenario.architecture.overlap = Overlap::None;
             const RecordedStep step(scenario);
             const StageScene scene = step.scene();
-            QCOMPARE(int(boxesAt(scene, Ink::Link, step.slice.round.end).size()), 4 * (3 - stage));
+            QCOMPARE(
+                int(boxesAt(scene, Ink::FirstSum, step.slice.round.end).size()), 4 * (3 - stage));
             for (const MemoryEvent& row : step.slice.memory[0])
                 if (stage == 3 && row.work == UnitWork::Forward)
                     QCOMPARE(std::ranges::count_if(boxesAt(scene, Ink::Sending, row.at),

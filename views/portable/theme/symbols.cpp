@@ -124,7 +124,7 @@ QColor colorOf(Ink ink, const Theme& theme) {
     case Ink::Tail:
         return theme.soft(theme.sending, 0.6);
     case Ink::SendingCard: // as bright as Computing, so that a change between the two is no flash
-        return QColor(theme.dark ? 0x142A44 : 0xE4F1FE);
+        return QColor(theme.dark ? 0x112F52 : 0xD4EAFF);
     case Ink::FirstSum:
     case Ink::CompleteSum:
         break;

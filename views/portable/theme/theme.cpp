@@ -50,7 +50,7 @@ Theme Theme::light() {
     theme.ink = QColor(0x33475B);
     theme.culprit = QColor(0xC8400A);
     theme.grid = QColor(0xEDF0F3);
-    theme.computing = QColor(0xE4E5E7);
+    theme.computing = QColor(0xE6E5E1);
     theme.sending = QColor(0x1F78C4);
     theme.waiting = QColor(0xFFC933);
     theme.inactive = QColor(0xF4F6F8);
@@ -69,7 +69,7 @@ Theme Theme::darkTheme() {
     theme.ink = QColor(0x9FB3C8);
     theme.culprit = QColor(0xF0823F);
     theme.grid = QColor(0x262D36);
-    theme.computing = QColor(0x424346);
+    theme.computing = QColor(0x444341);
     theme.sending = QColor(0x2A83D2);
     theme.waiting = QColor(0xFFDE6E);
     theme.inactive = QColor(0x232932);
