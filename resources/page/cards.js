@@ -67,7 +67,7 @@ function paintBody(pen, [x, y, w, h], [radius, band, k], look) {
  */
 function paintDot(pen, rect, look, named) {
   const [x, y, w] = rect, k = Math.max(0.45, w / 44), style = symbols.activities[look.activity];
-  paintBody(pen, rect, [w / 2, 0.22 * w, k], look);
+  paintBody(pen, rect, [w / 2, 0.17 * w, k], look);
   if (named && w >= 18) [look.name, look.name.slice(1)].some(name => paintFitted(pen, name, [x + w / 2, y + w / 2, 18 * k, w], ink(style.text), 'center'));
   else if (w >= 7) paintSymbol(pen, style.icon, x + w / 2, y + w / 2, Math.max(0.46 * w, 5.5));
 }

@@ -107,7 +107,7 @@ void paintDot(QPainter& painter, const StageStyle& shared, const QRectF& rect,
     StageStyle style = shared;
     style.scale = std::max(0.45, rect.width() / 44);
     const ActivityStyle& activity = activityStyle(node.activity());
-    paintBody(painter, style, rect, rect.width() / 2, 0.22 * rect.height(), node, highlighted);
+    paintBody(painter, style, rect, rect.width() / 2, 0.17 * rect.height(), node, highlighted);
     if (!name.isEmpty() && rect.width() >= 18) {
         painter.setPen(style.color(activity.text));
         painter.setFont(style.sized(18, true));

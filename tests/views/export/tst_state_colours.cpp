@@ -51,7 +51,7 @@ struct Replay {
 };
 
 /// As if seen from the back row.
-QRgb meanColour(const QImage& image, const CardPlace& card) {
+QRgb meanColour(const QImage& image, const CardPlace& card, QRgb completeSum) {
     const QRect rect = card.rect.toRect();
     std::array<int, 3> sum{};
     int count = 0;
@@ -63,6 +63,8 @@ QRgb meanColour(const QImage& image, const CardPlace& card) {
             if (card.style == CardStyle::Round && distance > roundMetrics.inner * rect.width())
                 continue; // the sectors show sums
             const QRgb pixel = image.pixel(x, y);
+            if (pixel == completeSum)
+                continue;
             sum = {sum[0] + qRed(pixel), sum[1] + qGreen(pixel), sum[2] + qBlue(pixel)};
             ++count;
         }
@@ -109,7 +111,8 @@ private slots:
                 stage.paintMoment(painter, frame, {});
                 for (const NodeFrame& node : frame.nodes) {
                     const QRgb colour
-                        = meanColour(image, stage.layout().cards[std::size_t(node.rank)]);
+                        = meanColour(image, stage.layout().cards[std::size_t(node.rank)],
+                            colorOf(Ink::CompleteSum, theme).rgb());
                     seen.insert(node.activity());
                     const Activity coloured // a busy link has one colour and two icons
                         = node.activity() == Activity::Receiving ? Activity::Sending

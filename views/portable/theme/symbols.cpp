@@ -172,8 +172,7 @@ const ActivityStyle& activityStyle(Activity activity) {
         styleWithIcon(Inactive, OnInactive, {starPolygon(6, 0.48, 0.13, 0.25)}),
         styleWithIcon(Inactive, OnInactive, {starPolygon(4, 0.5, 0.2, 0.125)}),
         styleWithIcon(Inactive, OnInactive, {}),
-        styleWithIcon(
-            SendingCard, Text, {circlePolygon(0.22), rectanglePolygon(-0.42, 0.32, 0.42, 0.48)})};
+        styleWithIcon(SendingCard, Text, {circlePolygon(0.3)})};
     return styles[std::size_t(activity)];
 }
 
