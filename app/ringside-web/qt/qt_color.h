@@ -39,6 +39,8 @@ public:
         return text;
     }
 
+    bool operator==(const QColor&) const = default;
+
 private:
     std::array<float, 3> m_channels{};
     bool m_valid = false;

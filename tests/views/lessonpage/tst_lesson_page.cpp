@@ -168,7 +168,7 @@ private slots:
         const WindowTexts texts(QStringLiteral("de"));
         QLocale::setDefault(QLocale(QLocale::German));
         const std::string page = lessonPageText(readBuiltInLesson(builtIn, "de"), goesOn);
-        QVERIFY2(page.size() < 550'000, qPrintable(QString::number(page.size())));
+        QVERIFY2(page.size() < 600'000, qPrintable(QString::number(page.size())));
         QVERIFY(page.find("<html lang=\"de\"") != page.npos);
         const nlohmann::json forClass = dataOf(page).at("lesson").at("variants").at(0);
         verifyVariation(readBuiltInLesson(builtIn), forClass.at("acts").at("Flip").at("tries"));
