@@ -12038,8 +12038,8 @@
         <translation>%1 ausgelassen</translation>
     </message>
     <message>
-        <source>contributions are %1</source>
-        <translation>Beiträge: %1</translation>
+        <source>summing contributions (%1)</source>
+        <translation>Summe der Beiträge (%1)</translation>
     </message>
 </context>
 <context>
@@ -21227,6 +21227,14 @@ bei %2</translation>
     <message>
         <source>baseline</source>
         <translation>Vergleichsbasis</translation>
+    </message>
+    <message>
+        <source>median of %1</source>
+        <translation>Median von %1</translation>
+    </message>
+    <message>
+        <source>rounds stale</source>
+        <translation>Runden alt</translation>
     </message>
 </context>
 <context>

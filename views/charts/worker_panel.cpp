@@ -62,6 +62,7 @@ double medianWait(std::vector<WorkerWait> workers, double WorkerWait::*value) {
 struct WorkerPanel::Columns {
     double em = 0;
     int rounds = 0;
+    int current = 0; ///< the column of lastRound(); the last one, except early in a run
     QRectF row, marks, bar;
 };
 
@@ -117,8 +118,9 @@ std::vector<WorkerWait> WorkerPanel::rows() const {
     std::vector<WorkerWait> shown = waits().workers;
     if (std::ssize(shown) == rowCount())
         return shown;
-    const WorkerWait median{noRank, tr("median"), medianWait(shown, &WorkerWait::seconds),
-        medianWait(shown, &WorkerWait::baselineSeconds)};
+    const WorkerWait median{noRank,
+        lastRound() < 0 ? tr("median of %1").arg(shown.size()) : tr("median"),
+        medianWait(shown, &WorkerWait::seconds), medianWait(shown, &WorkerWait::baselineSeconds)};
     const Step round = lastRound();
     const std::optional<RoundMark> usual = mark(noRank, round);
     const double resolution = std::max(waits().elapsed / 20, 1e-12); // or rows would keep changing
@@ -232,6 +234,7 @@ WorkerPanel::Columns WorkerPanel::columns(const std::vector<WorkerWait>& shown) 
     if (lastRound() >= 0)
         at.rounds = std::clamp(
             static_cast<int>((0.5 * width() - at.marks.left()) / pitch), 1, maxMarkedRounds);
+    at.current = static_cast<int>(std::min<Step>(lastRound(), at.rounds - 1));
     at.marks.setWidth(at.rounds * pitch);
     const double left = at.marks.right() + (at.rounds > 0 ? em : 0);
     at.bar
@@ -264,11 +267,14 @@ void WorkerPanel::paintRow(QPainter& painter, const Columns& at, const WorkerWai
         painter.drawRoundedRect(at.row.adjusted(-0.35 * at.em, 0, 0.35 * at.em, 0), 4, 4);
     }
     paintRowName(painter, at.row, row.name, row.isStraggler, m_theme);
-    for (int back = 0; back < at.rounds; ++back)
-        if (const std::optional<RoundMark> shown = mark(row.rank, lastRound() - back))
+    for (int column = 0; column < at.rounds; ++column) {
+        const Step round = lastRound() - at.current + column;
+        if (const auto shown
+            = column > at.current ? RoundMark(Contribution::Pending, 0) : mark(row.rank, round))
             paintSymbol(painter, contributionSymbol(shown->first, shown->second),
-                {at.marks.right() - (back + 0.5) * at.row.height(), 0}, roundMarkSize * at.em,
+                {at.marks.left() + (column + 0.5) * at.row.height(), 0}, roundMarkSize * at.em,
                 m_theme);
+    }
     const auto barOf = [&](double seconds) {
         return QRectF(
             at.bar.topLeft(), QSizeF(seconds / waits().fullBar * at.bar.width(), at.bar.height()));
@@ -289,7 +295,8 @@ void WorkerPanel::paintRow(QPainter& painter, const Columns& at, const WorkerWai
 void WorkerPanel::paintKey(QPainter& painter, const Columns& at) const {
     QRectF free = at.row;
     for (const auto& [contribution, text] : {std::pair{Contribution::Fresh, tr("fresh")},
-             {Contribution::Stale, tr("stale")}, {Contribution::Skipped, tr("skipped")}}) {
+             {Contribution::Stale, at.row.width() > 28 * at.em ? tr("rounds stale") : tr("stale")},
+             {Contribution::Skipped, tr("skipped")}}) {
         painter.setPen(m_theme.secondary);
         const double indent = 1.35 * at.em;
         const double used
@@ -297,7 +304,7 @@ void WorkerPanel::paintKey(QPainter& painter, const Columns& at) const {
         if (used <= 0)
             break;
         paintSymbol(painter,
-            contributionSymbol(contribution, contribution == Contribution::Stale ? 1 : 0),
+            contributionSymbol(contribution, contribution == Contribution::Stale ? 2 : 0),
             {free.left() + roundMarkSize * at.em / 2, 0}, roundMarkSize * at.em, m_theme);
         free.setLeft(free.left() + indent + used + 0.6 * at.em);
     }
@@ -344,7 +351,8 @@ void WorkerPanel::paintEvent(QPaintEvent* event) {
         painter.setPen(m_theme.secondary);
         painter.setBrush(Qt::NoBrush);
         painter.drawRoundedRect(
-            QRectF(at.marks.right() - pitch, -1, pitch, bottom - top + 2), pitch / 2, pitch / 2);
+            QRectF(at.marks.left() + at.current * pitch, -1, pitch, bottom - top + 2), pitch / 2,
+            pitch / 2);
     }
 }
 

@@ -62,6 +62,8 @@ private slots:
     void secondsEqualTheRunAndItsBaseline() {
         QFETCH(QString, kind);
         open({"architecture.kind=" + kind, straggler});
+        QVERIFY(m_panel->waits().baseline.isEmpty());
+        m_window->bench().setup.setBaseline({.heldRival = ArchitectureKind::EagerSolo});
         QTRY_VERIFY(!m_panel->waits().baseline.isEmpty());
         const auto baseline = m_window->bench().results.tried().shownSetup()->baseline;
         const RunResult other = simulate(baseline ? baseline->scenario : Scenario(), {});
@@ -83,7 +85,7 @@ private slots:
     void marksAndCaptionEqualTheRunFile() {
         open({"architecture.kind=eager-solo", R"(cluster.stragglers=[{"kind":"video_like"}])"});
         std::map<Step, std::vector<ContributionEvent>> rounds;
-        Reader reader(runFile().toStdString());
+        RunReader reader(runFile().toStdString(), RowsRead::AllButMessages);
         readBatches(reader, [&](const RunBatch& batch) {
             for (const ContributionEvent& event : batch.contributions)
                 rounds[event.round].push_back(event);

@@ -200,7 +200,7 @@ private:
             if (const auto workers = std::ranges::count(
                     m_frame.nodes, std::optional(contribution), &NodeFrame::contribution))
                 counts << text.arg(workers);
-        return StageText::tr("contributions are %1").arg(counts.join(QStringLiteral(", ")));
+        return StageText::tr("summing contributions (%1)").arg(counts.join(QStringLiteral(", ")));
     }
 
     StageFrame& m_frame;
