@@ -160,7 +160,8 @@ std::optional<WorkerPanel::RoundMark> WorkerPanel::mark(Rank worker, Step round)
     return marks.empty() ? std::nullopt : std::optional(marks[marks.size() / 2]);
 }
 
-/// All times have the same unit and precision, so that they can be compared at a glance.
+/// After the first second, all times have the same unit and precision, so that they can be compared
+/// at a glance.
 QString WorkerPanel::waitText(double seconds) const {
     const double elapsed = waits().elapsed;
     if (elapsed < 1)
@@ -279,8 +280,10 @@ void WorkerPanel::paintRow(QPainter& painter, const Columns& at, const WorkerWai
         return QRectF(
             at.bar.topLeft(), QSizeF(seconds / waits().fullBar * at.bar.width(), at.bar.height()));
     };
+    if (waits().baseline.isEmpty())
+        painter.fillRect(at.bar.toRect(), m_theme.soft(m_theme.track, 0.5));
     if (waits().elapsed <= 0)
-        return painter.fillRect(at.bar, m_theme.soft(m_theme.track, 0.5));
+        return;
     const QRectF own = barOf(row.seconds), baseline = barOf(row.baselineSeconds);
     painter.fillRect(baseline, m_theme.soft(m_theme.waiting, 0.1));
     if (own.width() >= 0.5)

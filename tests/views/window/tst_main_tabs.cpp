@@ -215,7 +215,7 @@ private slots:
             // The verdict makes the headline taller, and each nested layout takes one more pass.
             QTRY_VERIFY(find<Headline>()->text().contains("saves"));
             waitForLayout(100);
-            for (QWidget* panel : presenting ? QWidgetList{panels()[0], panels()[3]} : panels()) {
+            for (QWidget* panel : presenting ? QWidgetList{panels()[0], panels()[2]} : panels()) {
                 const QSize before = panel->size();
                 panel->setFocus();
                 QTest::keyClick(panel, Qt::Key_M, Qt::ControlModifier);

@@ -124,7 +124,7 @@ private slots:
         const std::vector<WorkerWait> rows = m_panel->rows();
         QCOMPARE(rows.size(), 6U);
         QCOMPARE(std::ranges::count(rows, 7, &WorkerWait::rank), 1);
-        QCOMPARE(rows.back().name, "median");
+        QCOMPARE(rows.back().name, "median of 20");
         const QSignalSpy clicks(m_panel, &WorkerPanel::clicked);
         QTest::keyClick(m_panel, Qt::Key_Return);
         QCOMPARE(clicks.size(), 1);
