@@ -27,8 +27,12 @@ void resetX11ScreenSaver() {
     const auto* x11 = qGuiApp->nativeInterface<QNativeInterface::QX11Application>();
     static const auto force = reinterpret_cast<unsigned (*)(xcb_connection_t*, std::uint8_t)>(
         QLibrary::resolve(QStringLiteral("xcb"), 1, "xcb_force_screen_saver"));
-    if (constexpr std::uint8_t reset = 0; force)
-        force(x11->connection(), reset); // the event loop sends it
+    static const auto flush = reinterpret_cast<int (*)(xcb_connection_t*)>(
+        QLibrary::resolve(QStringLiteral("xcb"), 1, "xcb_flush"));
+    if (constexpr std::uint8_t reset = 0; force && flush) {
+        force(x11->connection(), reset);
+        flush(x11->connection()); // GLib's event loop sends nothing when only a timer fires
+    }
 }
 
 } // namespace
