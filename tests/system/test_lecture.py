@@ -41,11 +41,15 @@ class Lecture(unittest.TestCase):
 
     def results(self):
         headline = [found[0] for text in self.gui.ask("texts") if (found := re.match(r"[\d.]+ m?s per .*?\)", text))]
-        return [headline, *(self.gui.ask("describe", name) for name in ("TriedPanel", "Epoch time"))]
+        return [headline, self.chart("Tried", "TriedPanel"), self.chart("Scaling", "Epoch time")]
+
+    def chart(self, tab, name):
+        self.gui.ask("tab", tab)
+        return self.gui.ask("describe", name) or ""
 
     def wait_for_steps(self, row):
         """The headline appears before the run has steps, and its row in Tried after that."""
-        self.until(lambda: row in (self.gui.ask("describe", "TriedPanel") or ""))
+        self.until(lambda: row in self.chart("Tried", "TriedPanel"))
 
     def rest_on(self, first, second):
         (x0, y0), (x1, y1) = self.pointer.locate("Animation", first), self.pointer.locate("Animation", second)

@@ -30,6 +30,7 @@ class LiveModel : public QObject {
             SessionPaths{buildPath("bin/ringside-cli"), m_cli->path("runs")},
             m_cli->path("settings.json"));
         m_window->show();
+        m_window->findChild<ChartColumn*>()->showChart(ChartKind::EpochTime);
         m_window->session().setScenario(m_scenario);
         return m_window->session();
     }
@@ -102,8 +103,10 @@ private slots:
             cacheFixedCalibration("measured", m_cli->path("cache"));
         open().start();
         const ChartPanel* chart = m_window->findChild<ChartColumn*>()->panel(ChartKind::EpochTime);
-        auto* measure = chart->findChild<QPushButton*>();
-        QCOMPARE(measure->text(), "Measure");
+        QPushButton* measure = nullptr;
+        for (QPushButton* button : chart->findChildren<QPushButton*>())
+            measure = button->text() == "Measure" ? button : measure;
+        QVERIFY(measure);
         QTRY_VERIFY_WITH_TIMEOUT(
             m_window->bench().results.showsRun() && measure->isVisibleTo(chart), timeoutMs);
         measure->click();

@@ -11,6 +11,7 @@
 #include "views/charts/figure_subjects.h"
 #include "views/charts/live_epoch.h"
 #include "views/charts/memory_purpose_figure.h"
+#include "views/charts/progress_figure.h"
 #include "views/charts/run_figures.h"
 #include "views/charts/run_tab_figures.h"
 #include "views/charts/settings_caption.h"
@@ -27,6 +28,7 @@
 #include "views/portable/words/catalog_words.h"
 #include "views/portable/words/number_text.h"
 #include "views/session/measurements.h"
+#include "views/session/short_simulation.h"
 
 #include <QCoreApplication>
 
@@ -158,7 +160,7 @@ Figure drawTotals(const ChartData& data, const ChartChoice&) {
     return figureOf(data.store, data.totals);
 }
 
-constexpr std::array<ChartInfo, 19> rows{{
+constexpr std::array<ChartInfo, 20> rows{{
     {ChartKind::EpochTime, "epoch-time", QT_TRANSLATE_NOOP("ChartCatalog", "Epoch time"),
         QT_TRANSLATE_NOOP("ChartCatalog", "How the time changes with the number of workers"),
         drawEpochTime, ChartScope::Settings, OnEpochTime | OnPhase, nullptr, fitEpochTime},
@@ -238,6 +240,10 @@ constexpr std::array<ChartInfo, 19> rows{{
             return withRunNames(memoryOverTimeFigure(allRunsOf(data), data.step), data.runs);
         },
         ChartScope::OneStep, OnRows | OnStep},
+    {ChartKind::Progress, "epochs-finished", QT_TRANSLATE_NOOP("ChartCatalog", "Epochs finished"),
+        QT_TRANSLATE_NOOP("ChartCatalog", "Epochs against cluster time, beside the model"), nullptr,
+        ChartScope::Sitting, OnRows | OnEpochTime | OnPhase | OnAnswer, progressOfSetups,
+        fitProgress},
     {ChartKind::Tried, "tried", QT_TRANSLATE_NOOP("ChartCatalog", "Tried"),
         QT_TRANSLATE_NOOP("ChartCatalog", "The epoch time of every run and change"),
         [](const ChartData& data, const ChartChoice&) {
@@ -277,7 +283,8 @@ void limitToSteps(
 } // namespace
 
 bool ChartInfo::appliesTo(const Scenario& scenario) const {
-    return chartCondition(id).holdsFor(scenario);
+    return kind == ChartKind::Progress ? !needsSimulation(scenario)
+                                       : chartCondition(id).holdsFor(scenario);
 }
 
 bool ChartInfo::isWorthOffering(const Scenario& scenario) const {
@@ -293,8 +300,8 @@ std::span<const ChartInfo> allCharts() {
 }
 
 std::span<const ChartInfo> charts() {
-    static_assert(rows.back().scope == ChartScope::Sitting);
-    return allCharts().first(rows.size() - 1);
+    static_assert(rows[rows.size() - 2].scope == ChartScope::Sitting);
+    return allCharts().first(rows.size() - 2);
 }
 
 const ChartInfo& chartInfo(ChartKind kind) {

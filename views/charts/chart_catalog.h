@@ -18,6 +18,7 @@ class RunStore;
 class TriedLog;
 
 enum class ChartKind {
+    Progress,
     Schedule,
     MemoryOverTime,
     Memory,
@@ -71,7 +72,7 @@ struct ChartInfo {
     const char* id; ///< word in commands, settings and recipes: "epoch-time"
     const char* title; ///< for lists; translate with chartTitle()
     const char* summary; ///< one sentence: what it answers
-    Figure (*draw)(const ChartData&, const ChartChoice&);
+    Figure (*draw)(const ChartData&, const ChartChoice&); ///< null if only Run has it
     ChartScope scope;
     int triggers; ///< of ChartTrigger
     /// On the Run tab, a figure of the setup and its rivals may replace that of the run.

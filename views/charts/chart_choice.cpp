@@ -7,6 +7,7 @@
 #include "views/figure/chart_panel.h"
 #include "views/session/session.h"
 #include "views/widgets/enlarge_area.h"
+#include "views/widgets/plain_label.h"
 
 #include <QMenu>
 #include <QTabBar>
@@ -22,7 +23,9 @@ namespace {
 constexpr const char* tableSuffix = ":table";
 
 QString tabTitle(ChartKind kind) {
-    if (kind == ChartKind::EpochHistory)
+    if (kind == ChartKind::EpochTime)
+        return ChartColumn::tr("Scaling");
+    if (kind == ChartKind::Progress)
         return ChartColumn::tr("Epochs");
     return kind == ChartKind::Memory ? ChartColumn::tr("Memory") : chartTitle(kind);
 }
@@ -48,6 +51,7 @@ void ChartColumn::makeChooser() {
         const bool wasEnlarged = std::ranges::any_of(panels(), &ChartPanel::isEnlarged),
                    hadFocus = m_tabs->hasFocus();
         showChart(ChartKind(m_tabs->tabData(index).toInt()));
+        upToDate(currentTab()); // it was not drawn while hidden
         if (wasEnlarged)
             panel(currentTab())->findChild<EnlargeButton*>()->click();
         if (hadFocus)
@@ -55,48 +59,46 @@ void ChartColumn::makeChooser() {
     });
 }
 
-ChartKind ChartColumn::mainChart() const {
-    if (showsTransformer())
-        return ChartKind::Memory;
-    return workloadOf(m_session.scenario()) == Workload::Script ? ChartKind::StepTimes
-                                                                : ChartKind::EpochTime;
+std::optional<ChartKind> ChartColumn::mainChart() const {
+    constexpr int tallInEm = 68;
+    const std::vector<ChartKind> kinds = standardCharts();
+    return showsTransformer() || window()->height() >= tallInEm * fontInfo().pixelSize()
+        ? std::optional(kinds.front())
+        : std::nullopt;
 }
 
 ChartKind ChartColumn::learningChart() const {
     return isRegression(m_session.scenario()) ? ChartKind::Loss : ChartKind::Accuracy;
 }
 
-std::vector<ChartKind> ChartColumn::standardTabs() const {
+std::vector<ChartKind> ChartColumn::standardCharts() const {
     if (showsTransformer())
-        return {ChartKind::Throughput, ChartKind::Tried};
-    if (mainChart() == ChartKind::StepTimes)
-        return {ChartKind::Tried, ChartKind::Bytes};
-    std::vector kinds{ChartKind::Tried, learningChart(), ChartKind::Memory};
+        return {ChartKind::Memory, ChartKind::Throughput, ChartKind::Tried};
+    if (workloadOf(m_session.scenario()) == Workload::Script)
+        return {ChartKind::StepTimes, ChartKind::Tried, ChartKind::Bytes};
+    std::vector kinds{ChartKind::Progress, ChartKind::EpochTime, ChartKind::Tried, learningChart(),
+        ChartKind::Memory};
     std::erase_if(
         kinds, [this](ChartKind kind) { return !chartInfo(kind).appliesTo(m_session.scenario()); });
     return kinds;
 }
 
 bool ChartColumn::isStandard(ChartKind kind) const {
-    return kind == mainChart() || std::ranges::count(standardTabs(), kind) > 0;
+    return std::ranges::count(standardCharts(), kind) > 0;
 }
 
 std::vector<ChartKind> ChartColumn::tabbedCharts() const {
-    std::vector<ChartKind> kinds = standardTabs();
+    std::vector<ChartKind> kinds = standardCharts();
+    std::erase(kinds, mainChart());
     for (const auto& [kind, isTable] : m_chosen)
         if (!isStandard(kind) && chartInfo(kind).appliesTo(m_session.scenario()))
             kinds.push_back(kind);
     return kinds;
 }
 
-/// Until there is something to compare, a chart of the run says more than *Tried*.
 ChartKind ChartColumn::currentTab() const {
-    const std::vector<ChartKind> kinds = standardTabs();
-    if (m_selected && std::ranges::count(tabbedCharts(), m_selected) > 0)
-        return *m_selected;
-    if (kinds.size() == 1 || showsTransformer() || m_hadComparison)
-        return kinds.front();
-    return shardsState(executedKind(m_session.scenario())) ? kinds.back() : kinds[1];
+    const std::vector<ChartKind> kinds = tabbedCharts();
+    return m_selected && std::ranges::count(kinds, m_selected) > 0 ? *m_selected : kinds.front();
 }
 
 void ChartColumn::openPrice() {
@@ -135,7 +137,7 @@ void ChartColumn::restoreEnlargedChart() {
 }
 
 void ChartColumn::closePanel(ChartPanel* panel) {
-    for (QWidget* kept : QWidgetList{m_runButtons, m_tabs})
+    for (QWidget* kept : QWidgetList{m_footer, m_tabs})
         if (panel->isAncestorOf(kept))
             kept->setParent(m_parking);
     panel->hide();
@@ -144,7 +146,7 @@ void ChartColumn::closePanel(ChartPanel* panel) {
 
 void ChartColumn::arrange() {
     std::vector<ChartKind> kinds = tabbedCharts();
-    kinds.insert(kinds.begin(), {mainChart(), currentTab()});
+    kinds.insert(kinds.begin(), {mainChart().value_or(currentTab()), currentTab()});
     for (QAction* action : m_chooser->actions())
         if (const auto kind = ChartKind(action->data().toInt()); action->data().isValid()) {
             action->setChecked(std::ranges::count(kinds, kind) > 0);
@@ -171,7 +173,8 @@ void ChartColumn::arrange() {
             connect(panel(kind), &ChartPanel::closeWanted, this,
                 [this, kind] { setOpen(kind, false); });
     }
-    m_column->addWidget(panel(kinds[0]), 1);
+    if (kinds[0] != kinds[1])
+        m_column->addWidget(panel(kinds[0]), 1);
     m_column->addWidget(panel(kinds[1]), 1);
     for (const auto& [kind, chart] : m_panels) {
         chart->replaceTitle(kind == kinds[1] ? m_tabs : nullptr);
@@ -199,6 +202,11 @@ void ChartColumn::showTabs() {
         ++index;
     }
     m_tabs->show();
+    panel(currentTab())->layout()->addWidget(m_footer);
+    m_key->setVisible(currentTab() == ChartKind::Progress);
+    m_runButtons->setVisible(
+        currentTab() == ChartKind::EpochTime && isStandard(ChartKind::Progress));
+    m_footer->show();
 }
 
 QStringList ChartColumn::openCharts() const {

@@ -6,6 +6,7 @@
 #include "views/session/measurements.h"
 #include "views/session/session.h"
 #include "views/theme/system_font.h"
+#include "views/widgets/plain_label.h"
 
 #include <QApplication>
 #include <QMenu>
@@ -39,9 +40,12 @@ ChartColumn::ChartColumn(RunResults& results, QWidget* parent)
     , m_scroll(new QScrollArea(this))
     , m_column(nullptr)
     , m_parking(new QWidget(this))
-    , m_runButtons(new QWidget(m_parking))
+    , m_footer(new QWidget(m_parking))
+    , m_key(new ElidedLabel("secondary", m_footer))
+    , m_runButtons(new QWidget)
     , m_measure(new QPushButton(tr("Measure"))) {
     m_parking->hide();
+    m_key->setText(tr("Points: run. Lines: model."));
     m_measure->setObjectName(QStringLiteral("header"));
     m_measure->setToolTip(
         tr("Tests the model: loads a larger example, and times it on this computer without "
@@ -51,6 +55,11 @@ ChartColumn::ChartColumn(RunResults& results, QWidget* parent)
     buttons->setContentsMargins({});
     buttons->setSpacing(3);
     buttons->addWidget(m_measure);
+    auto* footer = new QHBoxLayout(m_footer);
+    footer->setContentsMargins(12, 0, 4, 0);
+    footer->addWidget(m_key, 100);
+    footer->addWidget(m_runButtons);
+    footer->addStretch(1);
     auto* content = new QWidget;
     content->setObjectName(QStringLiteral("ground"));
     m_column = new QVBoxLayout(content);
@@ -71,14 +80,14 @@ ChartColumn::ChartColumn(RunResults& results, QWidget* parent)
     connect(&results, &RunResults::changed, this, &ChartColumn::onResultsChanged);
     connect(&m_session, &Session::runReplaced, this, &ChartColumn::arrange);
     connect(&m_session, &Session::scenarioChanged, this, &ChartColumn::arrange);
-    connect(&m_session, &Session::stallProgressed, this, [this] { wanted({ChartKind::Waiting}); });
+    connect(&m_session, &Session::stallProgressed, this, [this] {
+        wanted({ChartKind::Waiting, ChartKind::Progress});
+    });
+    connect(&m_session, &Session::stateChanged, this, [this] { wanted({ChartKind::Progress}); });
     arrange();
 }
 
 void ChartColumn::onResultsChanged() {
-    m_hadComparison = m_hadComparison || m_results.tried().listedRows().size() > 1;
-    if (std::ranges::none_of(panels(), &ChartPanel::isEnlarged) && currentTab() != m_arranged[1])
-        arrange();
     requestPairCurves();
     const SetupAnswer& answer = m_results.answer();
     const QString shown = answer.headline() + answer.price.text
@@ -86,7 +95,7 @@ void ChartColumn::onResultsChanged() {
     if (std::exchange(m_shownAnswer, shown) == shown)
         return;
     wanted({learningChart(), ChartKind::Memory});
-    if (const ChartPanel* list = panel(ChartKind::Tried); list && list->isVisible())
+    if (m_footer->isVisible())
         draw(ChartKind::Tried); // at once, so that it never differs from the headline
 }
 
@@ -130,11 +139,6 @@ void ChartColumn::setEpochTimeControl(QWidget* control, QMenu* options) {
         chart->addMenu(options);
 }
 
-void ChartColumn::setShowsRunButtons(bool shown) {
-    m_showsRunButtons = shown;
-    m_runButtons->setVisible(shown);
-}
-
 void ChartColumn::setLargeText(bool large) {
     m_largeText = large;
     for (ChartPanel* chart : panels())
@@ -147,6 +151,7 @@ ChartPanel* ChartColumn::makePanel(ChartKind kind) {
     if (const auto* list = qobject_cast<TriedPanel*>(panel)) {
         connect(list, &TriedPanel::restoreWanted, this, &ChartColumn::restoreWanted);
         connect(list, &TriedPanel::comparisonWanted, this, &ChartColumn::comparisonWanted);
+        m_footer->layout()->addWidget(list->compareButton());
     }
     panel->setParent(m_scroll->widget());
     panel->setTheme(m_theme);
@@ -155,10 +160,6 @@ ChartPanel* ChartColumn::makePanel(ChartKind kind) {
     panel->installEventFilter(this);
     panel->addMenu(m_chooser);
     addOptionMenus(kind, panel);
-    if (kind == ChartKind::EpochTime) {
-        panel->addHeaderWidget(m_runButtons);
-        m_runButtons->setVisible(m_showsRunButtons);
-    }
     connect(panel, &ChartPanel::enlargedChanged, this, [this, kind] { wanted({kind}); });
     connect(panel, &ChartPanel::exportWanted, this,
         [this, kind, panel] { emit exportWanted(kind, panel->whole()); });
@@ -228,6 +229,11 @@ void ChartColumn::fitHeights() {
         chart->setMinimumHeight(int(scale * minPanelHeight));
 }
 
+void ChartColumn::resizeEvent(QResizeEvent*) {
+    if (std::ranges::none_of(panels(), &ChartPanel::isEnlarged))
+        arrange();
+}
+
 bool ChartColumn::eventFilter(QObject* watched, QEvent* event) {
     if (event->type() == QEvent::FontChange)
         fitHeights();
@@ -268,7 +274,9 @@ void ChartColumn::drawNext() {
     std::vector<ChartKind> turns(m_due.upper_bound(m_lastDrawn), m_due.end());
     turns.insert(turns.end(), m_due.begin(), m_due.upper_bound(m_lastDrawn));
     for (const ChartKind kind : turns) {
-        if (!panel(kind)->isVisible() || panel(kind)->visibleRegion().isEmpty())
+        // Compare two needs the rows of Tried on every tab.
+        const QWidget* shown = kind == ChartKind::Tried ? m_footer : panel(kind);
+        if (!shown->isVisible() || (shown != m_footer && shown->visibleRegion().isEmpty()))
             continue;
         draw(m_lastDrawn = kind);
         if (!m_due.empty())

@@ -21,9 +21,10 @@ class QVBoxLayout;
 namespace ringside {
 
 class ChartPanel;
+class ElidedLabel;
 class Session;
 
-/// The charts at the right of the Run tab: the workload's main chart above a panel with tabs. Each
+/// The charts at the right of the Run tab: a panel with tabs, and perhaps one chart above it. Each
 /// is redrawn at most ten times a second, and only while it can be seen.
 class ChartColumn : public QWidget {
     Q_OBJECT
@@ -53,10 +54,8 @@ public:
     ChartKind current() const;
     /// Asks for the current chart as a file.
     void exportCurrent();
-    /// Adds a control to the header of the epoch-time chart. It is kept while that is closed.
+    /// Adds a control to the footer of the epoch-time chart. It is kept while that is closed.
     void setEpochTimeControl(QWidget* control, QMenu* options);
-    /// Shows the buttons that add runs to that chart. Its menu has them in either case.
-    void setShowsRunButtons(bool shown);
     /// Shows the chart of the price, or starts the training that it offers.
     void openPrice();
     void setLargeText(bool large);
@@ -79,6 +78,7 @@ signals:
 protected:
     /// A chart comes into sight in many ways, and each ends in its being painted.
     bool eventFilter(QObject* watched, QEvent* event) override;
+    void resizeEvent(QResizeEvent*) override;
     void showEvent(QShowEvent*) override { requestPairCurves(); }
 
 private:
@@ -90,9 +90,10 @@ private:
     /// choice() without the curves, which the results keep.
     ChartChoice drawingChoice() const;
     ChartKind learningChart() const;
-    ChartKind mainChart() const;
     /// Those that the workload always has.
-    std::vector<ChartKind> standardTabs() const;
+    std::vector<ChartKind> standardCharts() const;
+    /// The first of them stands above the tabs in a tall window, and for a transformer.
+    std::optional<ChartKind> mainChart() const;
     std::vector<ChartKind> tabbedCharts() const;
     bool isStandard(ChartKind kind) const;
     ChartKind currentTab() const;
@@ -122,7 +123,7 @@ private:
     QString m_shownAnswer; ///< the headline and the price when the charts last heard of them
     std::map<ChartKind, bool> m_chosen; ///< by the user; true = as a table
     std::optional<ChartKind> m_selected; ///< the tab, if the user chose it
-    std::vector<ChartKind> m_arranged; ///< the main chart, the current tab, and all tabs
+    std::vector<ChartKind> m_arranged; ///< the upper chart, the current tab, and all tabs
 
     QMenu* m_chooser;
     QTabBar* m_tabs;
@@ -130,9 +131,10 @@ private:
     QVBoxLayout* m_column;
     std::map<ChartKind, ChartPanel*> m_panels;
     std::set<ChartKind> m_due;
-    bool m_hadComparison = false; ///< *Tried* has had two rows
-    bool m_largeText = false, m_showsRunButtons = true;
+    bool m_largeText = false;
     QWidget* m_parking; ///< hidden; it keeps controls while their panel does not exist
+    QWidget* m_footer; ///< moves with the tabs
+    ElidedLabel* m_key; ///< of the live chart
     QWidget* m_runButtons;
     QPushButton* m_measure;
     QMenu* m_epochTimeOptions = nullptr;

@@ -3,6 +3,7 @@
 
 #include "engine/scenario/whole_epoch.h"
 #include "views/charts/run_figures.h"
+#include "views/figure/figure_chart.h"
 #include "views/figure/figure_fit.h"
 #include "views/figure/figure_markers.h"
 #include "views/portable/charts/baseline_curve.h"
@@ -123,6 +124,14 @@ Figure epochHistoryFigure(const ChartRuns& runs, std::optional<StepRange> steps)
     figure.legend.push_back({ChartRunText::tr("times are corrected for the dropped last batch")});
     figure.source[QStringLiteral("chart")] = QStringLiteral("compare-epochs");
     return figure;
+}
+
+std::function<QColor(const SetupColour&)> nameColours(const Theme& theme) {
+    return [theme](const SetupColour& setup) {
+        const QColor full = variantHue(theme, setup.kind, setup.variant);
+        return theme.legible(
+            setup.isFaint ? theme.soft(full, SetupColour::faintStrength) : full, 4.5);
+    };
 }
 
 } // namespace ringside

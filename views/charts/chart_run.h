@@ -5,8 +5,11 @@
 #include "engine/record/step_window.h"
 #include "views/figure/figure.h"
 
+#include <functional>
 #include <limits>
 #include <memory>
+
+#include <QColor>
 
 namespace ringside {
 
@@ -45,5 +48,10 @@ void useSetupColours(Figure&, const ChartRuns&);
 Figure breakdownFigure(const ChartRuns&, bool perWorker);
 /// The time of each epoch.
 Figure epochHistoryFigure(const ChartRuns&, std::optional<StepRange>);
+
+struct SetupColour;
+struct Theme;
+/// The colours of setups' curves, for their names in text.
+std::function<QColor(const SetupColour&)> nameColours(const Theme&);
 
 } // namespace ringside

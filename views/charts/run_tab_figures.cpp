@@ -120,7 +120,7 @@ void fitEpochTime(Figure& figure, RunResults& results, PanelSize) {
         figure = withLogY(std::move(figure));
 }
 
-/// For the small panel below the chart of epoch times, which has the same readout.
+/// The chart of epoch times has the same readout.
 void fitEpochHistory(Figure& figure, RunResults&, PanelSize size) {
     if (size == PanelSize::Enlarged)
         return;

@@ -280,6 +280,11 @@ void TriedPanel::showCompareButton() {
         possible ? tips[selectedRows().size()] : tr("Select two rows without a fault"));
 }
 
+/// From another tab, Compare two opens the headline's pair.
+void TriedPanel::hideEvent(QHideEvent*) {
+    m_list->clearSelection();
+}
+
 void TriedPanel::compare() {
     if (const std::vector<Scenario> pair = comparedPair(); !pair.empty())
         emit comparisonWanted(pair);

@@ -31,12 +31,16 @@ public:
     /// The rows that are in view, with their names and caption.
     const TriedPicture& visibleRows() const { return m_visible; }
 
+    /// Its owner may place it elsewhere.
+    QPushButton* compareButton() const { return m_compare; }
+
 signals:
     void restoreWanted(const ringside::ComparedSetup& setup);
     void comparisonWanted(const std::vector<ringside::Scenario>& settings);
 
 protected:
     bool eventFilter(QObject* watched, QEvent* event) override;
+    void hideEvent(QHideEvent*) override;
 
 private:
     class Delegate;

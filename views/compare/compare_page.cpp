@@ -8,6 +8,7 @@
 #include "engine/scenario/presets/cluster_links.h"
 #include "engine/scenario/worker_limit.h"
 #include "engine/scenario/workload.h"
+#include "views/charts/chart_run.h"
 #include "views/charts/price_chart.h"
 #include "views/code/consent_dialog.h"
 #include "views/compare/compare_toolbar.h"
@@ -223,9 +224,14 @@ void ComparePage::setTheme(const Theme& theme) {
     m_variants->setTheme(theme);
     m_replay->setTheme(theme);
     m_table->setTheme(theme);
+    m_headline->setNameColours(nameColours(theme));
     m_priceChart->setTheme(theme);
     if (m_sweepView)
         m_sweepView->setTheme(theme);
+}
+
+void ComparePage::setPresenting(bool presenting) {
+    m_replay->setPresenting(presenting);
 }
 
 void ComparePage::setReducedMotion(bool reduced) {

@@ -38,6 +38,8 @@ public:
     /// A sweep keeps its scenario, and so do runs in progress while the page is hidden.
     void setCurrent(const ScenarioRequest& current);
     void setLibrary(const std::vector<LibraryEntry>& runs);
+    /// Larger animations, without the timelines and the second chart.
+    void setPresenting(bool presenting);
     void setTheme(const Theme& theme);
     void setReducedMotion(bool reduced);
 

@@ -57,6 +57,7 @@ ReplayView::ReplayView(const Comparison& comparison, RaceClock* clock)
 void ReplayView::addLane() {
     VariantLane* lane = m_lanes.emplace_back(new VariantLane);
     lane->setTheme(m_theme);
+    lane->setShowsTimeline(!m_presenting);
     connect(lane, &VariantLane::grown, this, [this] {
         if (!m_redraw.isActive())
             m_redraw.start();
@@ -80,6 +81,16 @@ void ReplayView::setTheme(const Theme& theme) {
         lane->setTheme(theme);
     for (ChartPanel* chart : m_charts)
         chart->setTheme(theme);
+}
+
+void ReplayView::setPresenting(bool presenting) {
+    m_presenting = presenting;
+    if (EnlargeArea* area = EnlargeArea::around(this))
+        area->restore();
+    for (VariantLane* lane : m_lanes)
+        lane->setShowsTimeline(!presenting);
+    m_charts[1]->setVisible(!presenting);
+    m_charts[0]->setLargeText(presenting);
 }
 
 void ReplayView::setCharts(const std::array<OfferedChart, 2>& charts) {

@@ -29,6 +29,8 @@ public:
     /// Both outlive the view.
     ReplayView(const Comparison& comparison, RaceClock* clock);
 
+    /// Larger animations, without the timelines and the second chart.
+    void setPresenting(bool presenting);
     void setTheme(const Theme& theme);
     /// Another chart stands in for one that these variants do not offer.
     void setCharts(const std::array<OfferedChart, 2>& charts);
@@ -67,6 +69,7 @@ private:
     QTimer m_redraw;
     std::vector<int> m_rowIds; ///< and their phases
     AxisRange m_range{0, 0}; ///< of all timelines
+    bool m_presenting = false;
     double m_target = 0;
     Step m_firstStep = 0;
 };

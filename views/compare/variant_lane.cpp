@@ -44,11 +44,16 @@ void VariantLane::createReplay() {
     timeline->setMinimumSize(200, 100);
     timeline->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);
     static_cast<QBoxLayout*>(layout())->addWidget(timeline, 1);
+    timeline->setVisible(m_showsTimeline);
     connect(timeline, &TimelineView::seekRequested, this,
         [this](Time moment) { emit timeChosen(moment.seconds() - m_origin); });
     connect(timeline, &TimelineView::rangeChosen, this, [this](AxisRange range) {
         emit rangeChosen({range.from - m_origin, range.to - m_origin});
     });
+}
+
+void VariantLane::setShowsTimeline(bool shown) {
+    m_timeline->setVisible(m_showsTimeline = shown);
 }
 
 void VariantLane::setTheme(const Theme& theme) {

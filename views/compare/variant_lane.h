@@ -24,6 +24,7 @@ public:
     explicit VariantLane(QWidget* parent = nullptr);
     ~VariantLane() override;
 
+    void setShowsTimeline(bool shown);
     void setTheme(const Theme& theme);
     /// Shows the scenario at rest until the row's file has a step. `row` may be null.
     void setRun(const Comparison::Entry& entry, const RunSetRow* row);
@@ -60,6 +61,7 @@ private:
     Theme m_theme = Theme::light();
     QString m_name;
     RunSetRow m_row;
+    bool m_showsTimeline = true;
     bool m_opened = false;
     double m_origin = 0, m_seconds = 0;
     AxisRange m_range;

@@ -2,6 +2,7 @@
 #include "views/explore/curves_page.h"
 
 #include "views/advice/advice_panel.h"
+#include "views/charts/chart_run.h"
 #include "views/charts/price_chart.h"
 #include "views/charts/what_if_figure.h"
 #include "views/explore/cursor_bars.h"
@@ -134,6 +135,7 @@ void CurvesPage::setTheme(const Theme& theme) {
     m_chart->setTheme(theme);
     m_priceChart->setTheme(theme);
     m_bars->setTheme(theme);
+    m_conclusion->setNameColours(nameColours(theme));
     m_advice->setTheme(theme);
     showWhy();
 }

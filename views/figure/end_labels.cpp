@@ -45,6 +45,8 @@ QPointF endOfCurve(const Figure& figure, const FigureSeries& named) {
 
 /// Breaks between the settings of a name where it can, and else between words.
 QStringList nameLines(const QFont& font, const QString& name, double width) {
+    if (name.contains(u'\n'))
+        return nameLines(font, name.section(u'\n', 0, 0), width) << name.section(u'\n', 1);
     QStringList lines;
     for (const QString& settings : brokenLines(font, name, width, QStringLiteral(", "))) {
         if (!lines.isEmpty())

@@ -19,16 +19,6 @@ namespace ringside {
 
 namespace {
 
-/// The architecture's hue, turned around the colour wheel.
-QColor variantHue(const Theme& theme, ArchitectureKind kind, int variant) {
-    constexpr std::array turns{0, 70, 250, 150, 110};
-    const int turn = turns.at(static_cast<std::size_t>(variant) % turns.size());
-    const QColor own = theme.hue(kind);
-    return turn == 0
-        ? own
-        : theme.legible(QColor::fromHsl((std::max(0, own.hslHue()) + turn) % 360, 150, 110), 3);
-}
-
 /// Qt Charts costs per vertex; more than this is finer than a screen's columns.
 constexpr int pointsASeries = 600;
 
@@ -85,6 +75,15 @@ QColor sequentialColour(double position) {
 }
 
 } // namespace
+
+QColor variantHue(const Theme& theme, ArchitectureKind kind, int variant) {
+    constexpr std::array turns{0, 70, 250, 150, 110};
+    const int turn = turns.at(static_cast<std::size_t>(variant) % turns.size());
+    const QColor own = theme.hue(kind);
+    return turn == 0
+        ? own
+        : theme.legible(QColor::fromHsl((std::max(0, own.hslHue()) + turn) % 360, 150, 110), 3);
+}
 
 FigureChart::FigureChart()
     : m_x(new QValueAxis)

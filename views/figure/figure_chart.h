@@ -145,4 +145,7 @@ private:
     QGraphicsPathItem *m_ownGrid, *m_ownTicks;
 };
 
+/// The architecture's hue, turned around the colour wheel.
+QColor variantHue(const Theme&, ArchitectureKind, int variant);
+
 } // namespace ringside

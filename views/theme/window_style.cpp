@@ -32,9 +32,10 @@ QMenu::item { padding: 5px 26px 5px 22px; border-radius: 4px; }
 QMenu::item:disabled { color: @faint; }
 QMenu::separator { height: 1px; background: @border; margin: 4px 8px; }
 QWidget#bar { border: 0px solid @border; }
-QWidget#topBar { background: @panel; border-bottom: 1px solid @border; }
+QWidget#topBar { background: @window; }
+ringside--RunPage, ringside--RunPage QWidget#ground { background: @panel; }
 QWidget#bottomBar { background: @panel; border-top: 1px solid @border; }
-QFrame#panel { background: @panel; border: 1px solid @border; border-radius: 6px; }
+QFrame#panel { background: @panel; border: 1px solid @panel; border-radius: 6px; }
 QFrame#rail { background: @panel; border-right: 1px solid @border; }
 QFrame#drawer { background: @panel; border-left: 2px solid @faint; }
 QSplitter::handle { background: transparent; }

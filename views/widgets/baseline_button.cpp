@@ -36,8 +36,9 @@ bool BaselineButton::event(QEvent* event) {
 }
 
 void BaselineButton::paintEvent(QPaintEvent*) {
-    QColor colour = palette().color(QPalette::WindowText);
-    colour.setAlphaF(hasFocus() || underMouse() ? 1.0F : 0.45F);
+    if (!hasFocus() && !underMouse())
+        return;
+    const QColor colour = palette().color(QPalette::WindowText);
     QPainter painter(this);
     painter.setRenderHint(QPainter::Antialiasing);
     painter.setPen(QPen(colour, hasFocus() ? 2 : 1));

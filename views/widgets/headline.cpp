@@ -65,7 +65,7 @@ public:
 
 protected:
     void paintEvent(QPaintEvent*) override {
-        QFont font = m_headline.scaledFont(sentenceSize);
+        QFont font = m_headline.scaledFont(m_headline.m_sentenceSize);
         font.setUnderline(m_isOffer || underMouse() || hasFocus());
         const bool isDark = m_headline.palette().color(QPalette::WindowText).lightness() > 128;
         QPainter painter(this);
@@ -82,7 +82,8 @@ private:
 Headline::Headline(QWidget* parent)
     : QWidget(parent)
     , m_price(new PriceButton(this))
-    , m_baselines(new BaselineButton(this)) {
+    , m_baselines(new BaselineButton(this))
+    , m_sentenceSize(sentenceSize) {
     setTabOrder(m_baselines, m_price);
     connect(m_price, &QAbstractButton::clicked, this, &Headline::priceClicked);
     // Orca reads no description of a label, so the details are part of the name.
@@ -142,14 +143,20 @@ void Headline::setAnswer(const SetupAnswer& answer, bool offersBaselines, bool i
         const QString tag = answer.baselineTag(),
                       name = answer.factor && answer.baseline ? answer.baseline->name : QString(),
                       label = (tag + u' ' + name).trimmed();
-        const QString list = QStringLiteral(" %1 \u25be ").arg(label).replace(u' ', QChar::Nbsp);
+        const QString list = QStringLiteral("%1 \u25be").arg(label).replace(u' ', QChar::Nbsp);
         lead = answer.factor ? answer.lead : answer.lead + QStringLiteral("  ");
         m_listStart = int(lead.size());
         m_listLength = int(list.size());
-        m_tagLength = name.isEmpty() ? m_listLength : tag.isEmpty() ? 0 : int(tag.size()) + 2;
+        m_tagLength = name.isEmpty() ? m_listLength : tag.isEmpty() ? 0 : int(tag.size()) + 1;
         lead += list + answer.leadEnd;
         m_baselines->setAccessibleName(answer.factor ? tr("Baseline: %1").arg(label) : label);
     }
+    m_names.clear();
+    if (!answer.own.name.isEmpty() && result.startsWith(answer.own.name))
+        m_names.push_back({0, int(answer.own.name.size()), answer.own.colour});
+    if (answer.factor && answer.baseline)
+        m_names.push_back({int(answer.lead.size()),
+            std::max(m_listLength, int(answer.baseline->name.size())), answer.baseline->colour});
     m_baselines->setVisible(m_listLength > 0);
     lead = withoutBreaksBeforeUnits(lead);
     static const QRegularExpression sentenceEnd(QStringLiteral("(?<=\\.) "));
@@ -203,14 +210,14 @@ QFont Headline::largestFont() const {
 }
 
 QFont Headline::sentenceFont() const {
-    QFont result = scaledFont(sentenceSize);
+    QFont result = scaledFont(m_sentenceSize);
     result.setWeight(QFont::Normal);
     return result;
 }
 
 int Headline::priceHeight(int width) const {
     return wrappedHeight(
-        withoutBreaksBeforeUnits(m_price->text()), scaledFont(sentenceSize), width);
+        withoutBreaksBeforeUnits(m_price->text()), scaledFont(m_sentenceSize), width);
 }
 
 int Headline::belowHeight(int width) const {
@@ -225,7 +232,15 @@ double Headline::layOutLead(QTextLayout& layout, const QFont& font, int width) c
     small.setFont(smallFont);
     layout.setText(m_lead);
     layout.setFont(font);
-    layout.setFormats({{m_listStart, m_tagLength, small}});
+    constexpr int arrowLength = 2;
+    QList<QTextLayout::FormatRange> formats{{m_listStart, m_tagLength, small}};
+    if (m_listLength > 0)
+        formats.push_back({m_listStart + m_listLength - arrowLength, arrowLength, small});
+    for (const auto& [start, length, colour] : m_names)
+        if (m_colourOf && !m_colour.isValid())
+            formats.emplace_back(QTextLayout::FormatRange{start, length, {}})
+                .format.setForeground(m_colourOf(colour));
+    layout.setFormats(formats);
     layout.setTextOption([] {
         QTextOption option;
         option.setWrapMode(QTextOption::WrapAtWordBoundaryOrAnywhere);
@@ -243,11 +258,37 @@ double Headline::layOutLead(QTextLayout& layout, const QFont& font, int width) c
 }
 
 QPointF Headline::placeLead(QTextLayout& layout) const {
-    return {
-        0, (height() - belowHeight(width()) - layOutLead(layout, fontAt(width()), width())) / 2};
+    return {0, (belowTop() - layOutLead(layout, fontAt(width()), width())) / 2};
+}
+
+int Headline::sentenceLine() const {
+    return QFontMetrics(scaledFont(sentenceSize)).lineSpacing();
+}
+
+/// With a reserved height, a result stays in place while its sentences come and go.
+int Headline::belowTop() const {
+    const int lowest = height() - belowHeight(width());
+    return m_reserves ? std::min(lowest,
+               std::max(usualHeight() - sentenceLine(), leadHeight(fontAt(width()), width())))
+                      : lowest;
+}
+
+void Headline::reserveHeight() {
+    m_reserves = true;
+    updateGeometry();
+}
+
+void Headline::setNameColours(std::function<QColor(const SetupColour&)> colourOf) {
+    m_colourOf = std::move(colourOf);
+    update();
 }
 
 void Headline::placeButtons() {
+    constexpr int minSentenceSize = 11;
+    m_sentenceSize = sentenceSize;
+    while (m_reserves && m_sentenceSize > minSentenceSize
+        && belowHeight(width()) > 2 * sentenceLine() + 1)
+        --m_sentenceSize;
     if (m_listLength > 0) {
         QTextLayout layout;
         const QPointF corner = placeLead(layout);
@@ -256,18 +297,17 @@ void Headline::placeButtons() {
                      right = line.cursorToX(std::min(
                          m_listStart + m_listLength, line.textStart() + line.textLength()));
         m_baselines->setGeometry(
-            QRectF(left, corner.y() + line.y(), right - left, line.height()).toRect()
-            & rect().adjusted(0, 0, 0, -belowHeight(width())));
+            QRectF(left - 3, corner.y() + line.y(), right - left + 6, line.height()).toRect()
+            & QRect(0, 0, width(), belowTop()));
     }
-    const QFontMetrics metrics(scaledFont(sentenceSize));
-    m_price->setGeometry(0, height() - belowHeight(width()),
+    const QFontMetrics metrics(scaledFont(m_sentenceSize));
+    m_price->setGeometry(0, belowTop(),
         std::min(width(), metrics.horizontalAdvance(m_price->text()) + metrics.height()),
         priceHeight(width()));
 }
 
 int Headline::usualHeight() const {
-    return qRound(resultLineHeight * largestFont().pixelSize())
-        + QFontMetrics(sentenceFont()).lineSpacing() + 1;
+    return qRound(resultLineHeight * largestFont().pixelSize()) + sentenceLine() + 1;
 }
 
 /// The line of a result is set more tightly than its font suggests.
@@ -284,9 +324,7 @@ QFont Headline::fontAt(int width) const {
     const int below = belowHeight(width);
     // A large result keeps its size above a sentence of several lines.
     const int available = usualHeight()
-        - (m_large || !m_price->isHidden()
-                ? std::min(below, QFontMetrics(sentenceFont()).lineSpacing())
-                : below);
+        - (m_large || m_reserves || !m_price->isHidden() ? std::min(below, sentenceLine()) : below);
     if (leadHeight(largestFont(), width) <= available)
         return largestFont();
     for (const int pixels : sizes)
@@ -301,15 +339,16 @@ int Headline::neededHeight(int width) const {
 
 bool Headline::fitsWell(int width) const {
     return fontAt(width).pixelSize() > scaledFont(headlineSizes.back()).pixelSize()
-        && neededHeight(width) <= usualHeight() + priceHeight(width);
+        && neededHeight(width)
+        <= usualHeight() + (m_reserves ? sentenceLine() : priceHeight(width));
 }
 
 QSize Headline::sizeHint() const {
     constexpr int narrowest = 240; // the width before the first layout says nothing
     const int available = std::max(width(), narrowest);
+    const int least = usualHeight() + (m_reserves ? sentenceLine() + 1 : 0);
     return {narrowest,
-        isVisible() ? std::clamp(neededHeight(available), usualHeight(), 3 * usualHeight())
-                    : usualHeight()};
+        isVisible() ? std::clamp(neededHeight(available), least, 3 * usualHeight()) : least};
 }
 
 void Headline::showEvent(QShowEvent*) {
@@ -336,7 +375,8 @@ void Headline::paintEvent(QPaintEvent*) {
     const QPointF corner = placeLead(lead);
     lead.draw(&painter, corner);
     painter.setFont(sentenceFont());
-    painter.drawText(rect().adjusted(0, height() - below, 0, 0), headlineFlags, m_below);
+    painter.drawText(
+        QRect(0, belowTop() + priceHeight(width()), width(), below), headlineFlags, m_below);
 }
 
 } // namespace ringside

@@ -42,6 +42,10 @@ public:
     void setLive(bool live);
     /// What a screen reader says after the text; it is computed when it is needed.
     void setDetails(std::function<QString()> details) { m_details = std::move(details); }
+    /// Keeps a line each for the price and the cause, and shrinks longer ones.
+    void reserveHeight();
+    /// Gives the names in the result the colours of their curves.
+    void setNameColours(std::function<QColor(const SetupColour&)>);
     /// Invalid for the palette's.
     void setColour(const QColor& colour);
     /// The font of the result, or of a sentence alone, at this width.
@@ -78,6 +82,8 @@ private:
     int leadHeight(const QFont&, int width) const;
     int neededHeight(int width) const;
     int usualHeight() const;
+    int sentenceLine() const;
+    int belowTop() const;
     QString spokenText() const;
     void speakSettled();
 
@@ -88,7 +94,14 @@ private:
     QString m_lead, m_below;
     int m_listStart = 0, m_listLength = 0; ///< of the baseline's list in the lead
     int m_tagLength = 0; ///< of its beginning in small type
-    bool m_large = false;
+    bool m_large = false, m_reserves = false;
+    int m_sentenceSize;
+    struct Name {
+        int start, length;
+        SetupColour colour;
+    };
+    std::vector<Name> m_names; ///< in the lead
+    std::function<QColor(const SetupColour&)> m_colourOf;
     int m_cornerWidth = 0, m_largestSize = 0;
     QColor m_colour;
     std::function<QString()> m_details;

@@ -54,6 +54,7 @@ void CompareTab::addStraggler() {
 ComparePage* CompareTab::createPage() {
     auto* page = new ComparePage(m_bench.measurements, m_bench.paths, m_bench.dataFolder("sweeps"));
     m_bench.appearance.dress(page);
+    page->setPresenting(m_presenting);
     page->setReducedMotion(m_bench.settings.reducedMotion());
     page->setCurrent(m_bench.setup.request());
     page->setLibrary(m_library->runs());
@@ -77,6 +78,12 @@ ComparePage* CompareTab::createPage() {
 ComparePage& CompareTab::page() {
     m_bench.tabs->select(Tab::Compare);
     return m_page->content();
+}
+
+void CompareTab::setPresenting(bool presenting) {
+    m_presenting = presenting;
+    if (ComparePage* shown = m_page->existing())
+        shown->setPresenting(presenting);
 }
 
 void CompareTab::showRace() {

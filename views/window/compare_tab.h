@@ -21,6 +21,7 @@ public:
 
     /// Selects the tab.
     ComparePage& page();
+    void setPresenting(bool presenting);
     void showRace();
     void showSweep();
     /// Moves the replay to the next (+1) or previous (-1) stop.
@@ -46,6 +47,7 @@ private:
     Workbench& m_bench;
     LibraryPanel* m_library;
     SetupBar* m_bar;
+    bool m_presenting = false;
     StudyPoints* m_studyPoints;
     LazyPage<ComparePage>* m_page;
 };

@@ -85,7 +85,7 @@ void Exports::exportChart(const ExportableChart& chart) {
 }
 
 ExportableChart Exports::runChart(ChartKind kind, const Figure& figure) const {
-    if (chartInfo(kind).scope == ChartScope::Sitting) // no run file could repeat it
+    if (kind == ChartKind::Tried) // no run file could repeat it
         return {withTriedStamps(figure)};
     if (!figure.source.contains(QStringLiteral("chart"))) // nor a chart of several setups
         return {figure};

@@ -93,6 +93,7 @@ void MainWindow::arrange() {
     m_setupBar->addToFirstRow(m_runBar);
     m_setupBar->addToSecondRow(m_runPage->controls());
     tabs().setBars(topBar, m_bench.notice);
+    m_runPage->setAttribute(Qt::WA_StyledBackground);
     tabs().setPage(Tab::Run, m_runPage);
     setCentralWidget(new OverflowArea(&tabs()));
     connect(&tabs(), &MainTabs::aboutToChange, this, [this, topBar](Tab tab) {
@@ -113,6 +114,7 @@ void MainWindow::arrange() {
     Appearance& appearance = m_bench.appearance;
     appearance.dress(tabs().rail());
     appearance.dress(m_setupBar);
+    appearance.dress(m_runPage->status());
     appearance.dress(m_library);
     connect(&appearance, &Appearance::changed, this,
         [this, &appearance] { m_runBar->setAccent(appearance.accent()); });
@@ -165,6 +167,7 @@ void MainWindow::makeParts() {
     m_bench.menus.view->addSeparator();
     m_bench.appearance.addMenu(m_bench.menus.view);
     auto* presentation = new Presentation(m_bench, m_runPage, m_setupBar, m_runBar);
+    connect(presentation, &Presentation::toggled, compare, &CompareTab::setPresenting);
     new PresenterRemote(m_bench, compare, presentation);
     new RunPlace(m_bench, m_runPage->timeline());
     auto* lessons = new Lessons(m_bench);

@@ -135,6 +135,7 @@ void Presentation::set(bool on) {
         fitContents();
     m_bench.window->menuBar()->setVisible(!on);
     m_page->setPresenting(on);
+    emit toggled(on);
     arrange(m_bench.tabs->current());
     if (m_bench.tabs->current() == Tab::Run)
         m_page->setFocus();

@@ -33,6 +33,9 @@ public:
     /// For leaving the visible console. Its return restores this mode and its audience screen.
     void presentUntilConsoleReturns();
 
+signals:
+    void toggled(bool on);
+
 protected:
     bool eventFilter(QObject* watched, QEvent* event) override;
 

@@ -44,6 +44,7 @@ RunBar::RunBar(QWidget* parent)
     , m_stop(new QPushButton(tr("Stop"), this))
     , m_finish(new QPushButton(tr("Finish"), this))
     , m_epoch(plainLabel({}, "valueSmall", this))
+    , m_counter(plainLabel({}, "secondary", this))
     , m_left(new ElidedLabel("small", this))
     , m_bar(new QProgressBar(this))
     , m_details(new QWidget(this)) {
@@ -81,6 +82,8 @@ RunBar::RunBar(QWidget* parent)
     row->addWidget(m_stop);
     row->addWidget(m_details, 1);
     row->addStretch();
+    row->addWidget(m_counter);
+    m_counter->hide();
     m_details->show();
     connect(m_run, &QPushButton::clicked, this, &RunBar::runPressed);
     connect(m_stop, &QPushButton::clicked, this, &RunBar::stopPressed);
@@ -96,7 +99,14 @@ void RunBar::fitWidth() {
 
 void RunBar::setBrief(bool brief) {
     m_details->setVisible(!brief);
+    showCounter();
     fitWidth();
+}
+
+void RunBar::showCounter() {
+    m_counter->setText(m_epoch->text());
+    m_counter->setVisible(m_details->isHidden() && !m_bar->isHidden()
+        && width() >= minimumWidth() + m_counter->sizeHint().width());
 }
 
 void RunBar::changeEvent(QEvent* event) {
@@ -119,6 +129,7 @@ void RunBar::showRun(const RunResults& results, bool runnable, bool seriesRuns) 
         && (state != SessionState::Idle || (session.showsScenario() && !store.rounds().empty()));
     m_bar->setVisible(hasProgress);
     hasProgress ? showProgress(session) : showPrediction(results);
+    showCounter();
 }
 
 void RunBar::showPrediction(const RunResults& results) {

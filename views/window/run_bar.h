@@ -22,7 +22,7 @@ public:
     /// Shows the buttons and the progress of a session's run. `runnable`: the set-up has no faults.
     void showRun(const RunResults& results, bool runnable, bool seriesRuns = false);
     void setAccent(const QColor& accent);
-    /// Only Run and Stop.
+    /// Only Run, Stop and the epoch counter.
     void setBrief(bool brief);
 
 signals:
@@ -31,10 +31,12 @@ signals:
     void finishPressed();
 
 protected:
+    void resizeEvent(QResizeEvent*) override { showCounter(); }
     void changeEvent(QEvent* event) override;
 
 private:
     void fitWidth();
+    void showCounter();
     void showPrediction(const RunResults& results);
     void showProgress(const Session& session);
     static QString timeLeft(const Session& session, double share);
@@ -43,6 +45,7 @@ private:
     QPushButton* m_stop;
     QPushButton* m_finish;
     QLabel* m_epoch;
+    QLabel* m_counter; ///< while the bar is brief
     QLabel* m_left;
     QProgressBar* m_bar;
     QWidget* m_details; ///< Finish and the progress

@@ -111,7 +111,6 @@ void RunPage::makeDetailsButton() {
         if (!m_presenting)
             m_hadDetails = shown;
         button->setChecked(shown);
-        m_charts->setShowsRunButtons(shown);
         m_area->restore();
         showPanels();
         placePlayback();

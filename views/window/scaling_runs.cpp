@@ -122,6 +122,9 @@ void ScalingRuns::testModel() {
 
 void ScalingRuns::start(const std::vector<ScenarioRequest>& curves, int maxWorkers, int maxEpochs,
     const std::string& filePrefix) {
+    if (const ChartPanel* chart = m_charts->panel(ChartKind::EpochTime);
+        chart && !chart->isVisible())
+        m_charts->showChart(ChartKind::EpochTime);
     emit modelTested({});
     m_load = {};
     m_startedFrom = m_bench.setup.scenario();

@@ -4,6 +4,7 @@
 #include "engine/prediction/calculation.h"
 #include "engine/results/epoch_evaluation.h"
 #include "engine/scenario/workload.h"
+#include "views/charts/chart_run.h"
 #include "views/charts/run_results.h"
 #include "views/charts/run_status.h"
 #include "views/portable/words/catalog_words.h"
@@ -50,7 +51,7 @@ StatusStrip::StatusStrip(const RunResults& results, const RunNavigator* navigato
     , m_calculation(new CalculationLine(this))
     , m_grid(new QGridLayout(this))
     , m_side(new QHBoxLayout) {
-    setObjectName(QStringLiteral("bottomBar"));
+    setObjectName(QStringLiteral("bar"));
     setAttribute(Qt::WA_StyledBackground);
     m_sign->setPixmap(
         warningIcon(warningWords, warningGround, devicePixelRatioF()).pixmap(signSize));
@@ -62,7 +63,7 @@ StatusStrip::StatusStrip(const RunResults& results, const RunNavigator* navigato
     line->addWidget(m_sentence, 1);
     for (QWidget* part : QWidgetList{m_facts, m_explain, m_why, m_badge})
         m_side->addWidget(part);
-    m_grid->setContentsMargins(14, 0, 10, 0);
+    m_grid->setContentsMargins(18, 4, 10, 0);
     m_grid->setHorizontalSpacing(statusGap);
     m_grid->setVerticalSpacing(0);
     m_grid->setColumnStretch(0, 1);
@@ -73,6 +74,7 @@ StatusStrip::StatusStrip(const RunResults& results, const RunNavigator* navigato
     m_grid->addWidget(m_calculation, 1, 0, 1, 2);
     setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Fixed);
     m_sentence->setDetails([this] { return spokenCalculation(); });
+    m_sentence->reserveHeight();
     setUpButtons();
     connect(m_sentence, &Headline::priceClicked, this, &StatusStrip::closeCalculation); // for space
     connect(m_sentence, &Headline::priceClicked, this, &StatusStrip::priceWanted);
@@ -165,6 +167,10 @@ QString StatusStrip::spokenCalculation() const {
     for (const CalculationPiece& piece : calculation.pieces)
         text += QString::fromStdString(piece.text);
     return QStringLiteral("%1. %2").arg(text, calculationRemark(calculation, estimate)).trimmed();
+}
+
+void StatusStrip::setTheme(const Theme& theme) {
+    m_sentence->setNameColours(nameColours(theme));
 }
 
 void StatusStrip::setElsewhere(const QString& sentence) {

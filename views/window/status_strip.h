@@ -20,6 +20,7 @@ class Measurements;
 class Headline;
 class RunResults;
 struct RunStatus;
+struct Theme;
 
 /// The page's headline, with the result and its cause, and what kind of numbers these are. While
 /// something is wrong, a warning replaces the cause: on amber and with a sign.
@@ -35,6 +36,7 @@ public:
     void setPresenting(bool presenting);
     /// What another tab is at; shown while there is no run here. Empty = nothing.
     void setElsewhere(const QString& sentence);
+    void setTheme(const Theme&);
     /// Of a series of runs.
     void setProgress(const QString& text);
     /// The result of *Measure*, which is shown in place of all others. Empty = none.

@@ -1,10 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/scenario/schema/scenario_json.h"
+#include "engine/simulated/simulate.h"
+#include "tests/support/open_file.h"
 #include "views/charts/chart_catalog.h"
 #include "views/charts/run_results.h"
 #include "views/charts/what_if_figure.h"
 #include "views/session/measurements.h"
 
+#include <QTemporaryDir>
 #include <QTest>
 
 #include <algorithm>
@@ -32,7 +35,71 @@ class RunTabFiguresTest : public QObject {
         return series == figure.series.end() || !figure.fixedStyles ? -1 : series->variant;
     }
 
+    /// Of a simulated run with these settings.
+    static Figure progress(const std::vector<std::string>& settings) {
+        const QTemporaryDir folder;
+        const QString file = folder.filePath("run.ringside");
+        simulate(exampleWith(settings), {.recordPath = file.toStdString()});
+        RunModel run;
+        const Measurements none;
+        RunResults results(run, none);
+        openAndWait(run.session(), file);
+        Figure figure;
+        std::ignore = QTest::qWaitFor(
+            [&] {
+                figure = makeFigure(ChartKind::Progress, results, {}, PanelSize::Normal).whole;
+                return figure.series.size() == 2;
+            },
+            hangTimeoutMs);
+        return figure;
+    }
+    /// Of the last point behind the model's line.
+    static double delaySeconds(const Figure& figure) {
+        const QList<QPointF>& line = figure.series.at(0).points;
+        const QPointF point = figure.series.at(1).points.back() - line[0],
+                      slope = line[1] - line[0];
+        return point.x() - point.y() * slope.x() / slope.y();
+    }
+
 private slots:
+    /// A step takes 20 ms, and 2 (w - 1) hops of 0.1 ms + 4.24 ms / w.
+    void theModelsLinesNeedNoRunButPointsDo() {
+        RunModel run;
+        const Measurements none;
+        RunResults results(run, none);
+        const ScenarioRequest four(exampleWith({}));
+        const ComparedSetup eight = afterChoice(ComparedSetup(four), four.withWorkers(8));
+        results.setSetup(eight);
+        run.session().setScenario(eight.scenario);
+        QTRY_VERIFY(!results.isAnswerPending());
+        const Figure figure = makeFigure(ChartKind::Progress, results, {}, PanelSize::Normal).whole;
+        QCOMPARE(figure.series.size(), 2U);
+        QVERIFY(figure.series[0].endLabel.endsWith(": 1.35 s"));
+        QVERIFY(figure.series[1].endLabel.endsWith(": 721 ms"));
+        const QPointF end = figure.series[1].points.back();
+        QVERIFY(std::abs(end.x() / end.y() - 25 * (0.02 + 14 * 0.63e-3)) < 1e-3);
+    }
+
+    void pointsLieOnTheLineAlthoughABatchIsDropped() {
+        const Figure figure = progress({"workers=16", "epochs=3"});
+        QCOMPARE(figure.series.at(1).points.size(), 3);
+        QVERIFY(std::abs(delaySeconds(figure)) < 1e-3);
+    }
+
+    void theLineStartsAtAChange() {
+        const Figure figure = progress({"epochs=3",
+            R"(changes=[{"at":{"cluster_s":2},"path":"cluster.bandwidth_bits_per_s","value":1e9}])"});
+        QCOMPARE(figure.series.at(0).points[0].x(), 2.0);
+        QVERIFY(std::abs(delaySeconds(figure)) < 0.03); // one step
+    }
+
+    void aFaultMakesThePointsFallBehind() {
+        const Figure figure = progress({"epochs=3",
+            R"(faults=[{"at":{"cluster_s":1},"node":"worker-1","action":"freeze"},{"at":{"cluster_s":2},"node":"worker-1","action":"thaw"}])"});
+        QCOMPARE(figure.series.at(0).points[0], QPointF());
+        QVERIFY(std::abs(delaySeconds(figure) - 1) < 0.03);
+    }
+
     void anInvalidSetupHasNoCurves() {
         Scenario scenario = exampleWith({});
         QVERIFY(!epochTimes(scenario).isEmpty());

@@ -181,6 +181,7 @@ private slots:
                     return true;
             return false;
         };
+        charts->showChart(ChartKind::EpochTime);
         QTRY_VERIFY(dotted());
         charts->showChart(ChartKind::Loss);
         QTRY_VERIFY(!charts->panel(ChartKind::Loss)->figure().series.empty());
@@ -193,7 +194,7 @@ private slots:
         window->show();
         auto* charts = window->findChild<ChartColumn*>();
         charts->setOpen(ChartKind::Bytes, true);
-        QTRY_VERIFY(!charts->panel(ChartKind::EpochTime)->figure().title.isEmpty());
+        QTRY_VERIFY(!charts->panel(ChartKind::Progress)->figure().title.isEmpty());
         QTest::qWait(500);
         ChartPanel* last = charts->panel(ChartKind::Bytes);
         QVERIFY(last->visibleRegion().isEmpty() && last->figure().title.isEmpty());

@@ -1,0 +1,14 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "views/charts/chart_catalog.h"
+
+namespace ringside {
+
+/// Epochs finished against cluster time: the model's lines for the setup and its baseline, from the
+/// last change of settings, and a point for each epoch of the run.
+std::optional<Figure> progressOfSetups(RunResults&, const ChartChoice&);
+/// Adds the cursor of a run in progress.
+void fitProgress(Figure&, RunResults&, PanelSize);
+
+} // namespace ringside
