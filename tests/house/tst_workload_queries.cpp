@@ -31,7 +31,7 @@ private slots:
             "script_runs script_summary session session_process setting_text setup_edits "
             "setup_summary simulate_command sliders stage_key stage_view summary "
             "tried_log variant_bar "
-            "what_if_request what_if_result");
+            "what_if_result");
     }
 };
 

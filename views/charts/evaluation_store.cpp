@@ -124,6 +124,8 @@ void EvaluationStore::store(const QByteArray& key, const Training& training) {
         QDir().mkpath(QFileInfo(m_file).path());
         const bool isSaved = file.open(QIODevice::Append) && file.write(line) > 0 && file.flush();
         m_error = isSaved ? QString() : QStringLiteral("%1: %2").arg(m_file, file.errorString());
+        if (!isSaved && file.isOpen() && file.size() == 0)
+            QFile::remove(m_file);
     }
 }
 
