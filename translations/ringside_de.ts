@@ -1237,6 +1237,14 @@
         <source>The curves appear when the setup is valid.</source>
         <translation>Die Kurven erscheinen, sobald das Setup gültig ist.</translation>
     </message>
+    <message>
+        <source>Epochs finished</source>
+        <translation>Fertige Epochen</translation>
+    </message>
+    <message>
+        <source>Epochs against cluster time, beside the model</source>
+        <translation>Epochen über der Clusterzeit, neben dem Modell</translation>
+    </message>
 </context>
 <context>
     <name>Choices</name>
@@ -7356,6 +7364,41 @@
     <message>
         <source>Memory per worker: %1 against %2, without gathered layers and other temporary buffers.</source>
         <translation>Speicher pro Worker: %1 gegenüber %2, ohne gesammelte Schichten und andere temporäre Puffer.</translation>
+    </message>
+</context>
+<context>
+    <name>ProgressFigure</name>
+    <message>
+        <source>A run adds a point for each epoch.</source>
+        <translation>Ein Lauf ergänzt für jede Epoche einen Punkt.</translation>
+    </message>
+    <message>
+        <source>built-in</source>
+        <translation>eingebaut</translation>
+    </message>
+    <message>
+        <source>lines: model, with the time per epoch</source>
+        <translation>Linien: Modell, mit der Zeit pro Epoche</translation>
+    </message>
+    <message>
+        <source>Epochs</source>
+        <translation>Epochen</translation>
+    </message>
+    <message>
+        <source>Cluster time (s)</source>
+        <translation>Clusterzeit (s)</translation>
+    </message>
+    <message>
+        <source>points: %1</source>
+        <translation>Punkte: %1</translation>
+    </message>
+    <message>
+        <source>%1 each</source>
+        <translation>je %1</translation>
+    </message>
+    <message>
+        <source>now</source>
+        <translation>jetzt</translation>
     </message>
 </context>
 <context>
@@ -15631,6 +15674,14 @@ Fashion-MNIST-Bilder: Zalando SE, MIT-Lizenz.</translation>
     <message>
         <source>Tests the model: loads a larger example, and times it on this computer without emulation</source>
         <translation>Prüft das Modell: lädt ein größeres Beispiel und misst es auf diesem Rechner ohne Emulation</translation>
+    </message>
+    <message>
+        <source>Scaling</source>
+        <translation>Skalierung</translation>
+    </message>
+    <message>
+        <source>Points: run. Lines: model.</source>
+        <translation>Punkte: Lauf. Linien: Modell.</translation>
     </message>
 </context>
 <context>

@@ -202,6 +202,8 @@ void RunPage::connectViews() {
     connect(baselines, &BaselineButton::chosen, &m_bench.setup, &SetupEdits::setBaseline);
     connect(&m_bench.results, &RunResults::changed, this, &RunPage::showPhase);
     connect(m_status, &StatusStrip::priceWanted, m_charts, &ChartColumn::openPrice);
+    connect(m_workers, &WorkerPanel::visibilityChanged, m_animation,
+        [this](bool visible) { m_animation->setMarksContributions(!visible); });
     connect(m_workers, &WorkerPanel::clicked, this,
         [this] { m_charts->showChart(ChartKind::Waiting); });
     const LensPlayer* player = m_bench.navigator->player();
