@@ -206,6 +206,7 @@ def tried(space: Workspace, path: Path) -> None:
             gui.do("choose", control, choice)
             time.sleep(1)
         gui.wait_for("finished in")
+        gui.do("tab", "Tried")
         grab(gui, path, "TriedPanel")
 
 
@@ -255,6 +256,7 @@ def library(space: Workspace, path: Path) -> None:
 def measured(space: Workspace, path: Path) -> None:
     with space.gui("--run") as gui:
         gui.wait_for("per epoch")
+        gui.do("tab", "Scaling")
         time.sleep(2)
         gui.do("click", "Measure")
         gui.wait_for("Run 12 of")

@@ -153,8 +153,8 @@ private slots:
         QFETCH(QSize, size);
         setSystemFont(pointsOf(fontPixels));
         start(size);
-        QWidgetList unseen{find<StageView>(), find<TimelineView>(), chart(ChartKind::EpochTime),
-            find<WorkerPanel>(), chart(ChartKind::Accuracy)};
+        QWidgetList unseen{find<StageView>(), find<TimelineView>(), chart(ChartKind::Progress),
+            find<WorkerPanel>()};
         tabThrough([&](QWidget* focused) {
             if (isFullyVisible(focused) || fontPixels > 26) // panels then exceed the page
                 unseen.removeAll(focused);
@@ -199,7 +199,7 @@ private slots:
         start({1280, 698});
         QVERIFY(!ring());
         QTest::keyClick(m_window.get(), Qt::Key_Tab);
-        ChartPanel* panel = chart(ChartKind::Accuracy);
+        ChartPanel* panel = chart(ChartKind::Progress);
         panel->setFocus();
         m_window->resize(1500, 900);
         waitForLayout(100);

@@ -60,8 +60,7 @@ class MainTabsTest : public QObject {
     }
     ChartPanel* chart(ChartKind kind) const { return find<ChartColumn>()->panel(kind); }
     QWidgetList panels() const {
-        return {find<StageView>(), find<TimelineView>(), chart(ChartKind::EpochTime),
-            chart(ChartKind::Accuracy)};
+        return {find<StageView>(), find<TimelineView>(), chart(ChartKind::Progress)};
     }
     static bool fullyVisible(const QWidget* widget) {
         return widget->visibleRegion().boundingRect() == widget->rect();
@@ -91,15 +90,18 @@ private slots:
     void everyPanelIsVisibleWithoutScrolling() {
         openEagerRun();
         QTRY_VERIFY(std::ranges::all_of(panels(), fullyVisible));
-        QTRY_VERIFY(chart(ChartKind::EpochTime)->chart().plotArea().height() >= 180);
+        QTRY_VERIFY(!chart(ChartKind::Progress)->figure().isEmpty());
+        const double height = chart(ChartKind::Progress)->chart().plotArea().height();
+        QVERIFY2(height >= 180, qPrintable(QString::number(height)));
         const QString rows = paintedText(find<WorkerPanel>());
         for (int worker = 0; worker < 8; ++worker)
             QVERIFY2(rows.contains(QString("W%1 ").arg(worker)), qPrintable(rows));
     }
 
-    void triedIsSelectedFromItsSecondRow() {
+    void theChosenTabStaysAcrossRuns() {
         openEagerRun();
         QVERIFY(!chart(ChartKind::Tried)->isVisible());
+        find<ChartColumn>()->showChart(ChartKind::Tried);
         const QStringList chosen = find<ChartColumn>()->openCharts();
         const QString file = m_folder.filePath("second.ringside");
         simulate(
@@ -110,7 +112,8 @@ private slots:
         QTRY_VERIFY(chart(ChartKind::Tried) && fullyVisible(chart(ChartKind::Tried)));
         QVERIFY(!chart(ChartKind::Accuracy)->isVisible());
         auto* tabs = find<ChartColumn>()->findChild<QTabBar*>();
-        for (const ChartKind kind : {ChartKind::Accuracy, ChartKind::Memory, ChartKind::Tried}) {
+        for (const ChartKind kind : {ChartKind::Accuracy, ChartKind::Memory, ChartKind::Progress,
+                 ChartKind::EpochTime, ChartKind::Tried}) {
             const int next = (tabs->currentIndex() + 1) % tabs->count();
             QTest::mouseClick(tabs, Qt::LeftButton, {}, tabs->tabRect(next).center());
             QTRY_VERIFY(
@@ -164,7 +167,7 @@ private slots:
             waitForLayout(100);
             QList<QRect> rects;
             for (const QWidget* panel : QWidgetList{find<SetupBar>(), find<StatusStrip>(),
-                     find<WorkerPanel>(), chart(ChartKind::EpochTime), chart(ChartKind::Accuracy)})
+                     find<WorkerPanel>(), chart(ChartKind::Progress)})
                 rects << QRect(panel->mapTo(m_window.get(), QPoint()), panel->size());
             return rects;
         };
@@ -174,6 +177,17 @@ private slots:
         QCOMPARE(places(), before);
         QTest::keyClick(m_window.get(), Qt::Key_F9);
         QVERIFY(find<TimelineView>()->isVisible());
+    }
+
+    void thePriceAndTheCauseMoveNothing() {
+        start();
+        Headline* headline = find<StatusStrip>()->headline();
+        waitForLayout(100);
+        headline->setAnswer({.lead = "2 s per epoch"});
+        const int height = headline->sizeHint().height();
+        headline->setAnswer(
+            {.lead = "2 s per epoch", .cause = "It costs 1.5 s.", .price = {"Ends lower."}});
+        QCOMPARE(headline->sizeHint().height(), height);
     }
 
     void laterSentencesAreInWhy() {
@@ -190,7 +204,7 @@ private slots:
         waitForLayout(100);
         QVERIFY(!m_window->tabs().drawer().geometry().intersects(
             find<RunPage>()->parentWidget()->geometry()));
-        QVERIFY(fullyVisible(chart(ChartKind::EpochTime)) && fullyVisible(find<WorkerPanel>()));
+        QVERIFY(fullyVisible(chart(ChartKind::Progress)) && fullyVisible(find<WorkerPanel>()));
     }
 
     void savedChartsBecomeTabs() {
@@ -198,13 +212,16 @@ private slots:
         find<ChartColumn>()->setOpenCharts({"epoch-time", "waiting", "accuracy"});
         QCOMPARE(find<ChartColumn>()->openCharts(), QStringList());
         find<ChartColumn>()->setOpenCharts({"epoch-time", "accuracy:table", "bytes"});
-        QCOMPARE(find<ChartColumn>()->findChild<QTabBar*>()->count(), 4);
+        QCOMPARE(find<ChartColumn>()->findChild<QTabBar*>()->count(), 6);
         QVERIFY(chart(ChartKind::Bytes) && chart(ChartKind::Accuracy)->isTableShown());
     }
 
-    void theMainChartStartsWithThreeCurves() {
+    void aTallWindowAlsoShowsThreeScalingCurves() {
         start();
+        QVERIFY(!chart(ChartKind::EpochTime)->isVisible());
+        m_window->resize(1440, 900);
         QTRY_COMPARE(chart(ChartKind::EpochTime)->figure().series.size(), 3U);
+        QVERIFY(chart(ChartKind::Progress)->isVisible());
         QVERIFY(find<WorkerPanel>()->lastRound() < 0); // a ring has no late gradients
     }
 
@@ -238,7 +255,7 @@ private slots:
 
     void presentingTurnsDetailsOffUntilItEnds() {
         openEagerRun();
-        const FigureChart& plot = chart(ChartKind::EpochTime)->chart();
+        const FigureChart& plot = chart(ChartKind::Progress)->chart();
         m_window->part<Presentation>().set(true);
         QTRY_COMPARE(plot.textPixels(), 18.0);
         QTRY_VERIFY(fullyVisible(find<SetupBar>()) && fullyVisible(find<WorkerPanel>()));
