@@ -196,6 +196,7 @@ void fitProgress(Figure& figure, RunResults& results, PanelSize) {
         if (const qsizetype colon = series.endLabel.lastIndexOf(u": "); colon >= 0)
             series.endLabel = series.endLabel.first(colon) + u'\n'
                 + ProgressText::tr("%1 each").arg(series.endLabel.sliced(colon + 2));
+    figure.y.title.clear(); // the tab names it
     if (results.session().state() != SessionState::Idle)
         figure.marks.push_back(
             {clusterSeconds(results.session().store()), ProgressText::tr("now")});

@@ -95,7 +95,7 @@ private slots:
 
     void aFaultMakesThePointsFallBehind() {
         const Figure figure = progress({"epochs=3",
-            R"(faults=[{"at":{"cluster_s":1},"node":"worker-1","action":"freeze"},{"at":{"cluster_s":2},"node":"worker-1","action":"thaw"}])"});
+            R"(faults=[{"at":{"cluster_s":1},"node":"worker-1","action":"freeze"},{"at":{"cluster_s":2},"node":"worker-1","action":"resume"}])"});
         QCOMPARE(figure.series.at(0).points[0], QPointF());
         QVERIFY(std::abs(delaySeconds(figure) - 1) < 0.03);
     }

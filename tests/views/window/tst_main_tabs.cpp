@@ -133,13 +133,13 @@ private slots:
         QTRY_VERIFY(paintedText(waiting).contains("waiting, link"));
     }
 
-    void theWorkloadSelectsATab_data() {
+    void theWorkloadHasItsOwnTabs_data() {
         QTest::addColumn<QString>("name");
         QTest::addColumn<int>("added");
         QTest::newRow("ZeRO") << "zero-adam" << int(ChartKind::Memory);
         QTest::newRow("regression") << "hyperplane" << int(ChartKind::Loss);
     }
-    void theWorkloadSelectsATab() {
+    void theWorkloadHasItsOwnTabs() {
         QFETCH(QString, name);
         QFETCH(int, added);
         const QString file = m_folder.filePath(name + ".ringside");
@@ -151,6 +151,8 @@ private slots:
         start();
         const QStringList chosen = find<ChartColumn>()->openCharts();
         openAndWait(m_window->session(), file);
+        QVERIFY(chart(ChartKind(added)) && chart(ChartKind::Progress)->isVisible());
+        find<ChartColumn>()->showChart(ChartKind(added));
         QTRY_VERIFY(chart(ChartKind(added)) && !chart(ChartKind(added))->figure().isEmpty());
         QVERIFY(chart(ChartKind(added))->isVisible());
         QTRY_COMPARE(
