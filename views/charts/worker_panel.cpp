@@ -29,7 +29,7 @@ namespace {
 constexpr int minWorkerRows = 3, summaryWorkerRows = 6, maxWorkerRows = 16, maxMarkedRounds = 16;
 /// In font sizes. The heading and the key each take one text line.
 constexpr double workerRowPitch = 1.25, workerTextLine = 1.7, workerMargin = 0.7,
-                 roundMarkSize = 1.12;
+                 roundMarkSize = 1.2;
 
 /// Draws the first text that fits, and returns its width. Draws nothing if none fits.
 double drawFirstFitting(QPainter& painter, const QRectF& area, const QStringList& texts,
@@ -274,7 +274,7 @@ void WorkerPanel::paintRow(QPainter& painter, const Columns& at, const WorkerWai
             = column > at.current ? RoundMark(Contribution::Pending, 0) : mark(row.rank, round))
             paintSymbol(painter, contributionSymbol(shown->first, shown->second),
                 {at.marks.left() + (column + 0.5) * at.row.height(), 0}, roundMarkSize * at.em,
-                m_theme);
+                m_theme, shown->second < 10 ? at.em : 0);
     }
     const auto barOf = [&](double seconds) {
         return QRectF(
@@ -308,7 +308,7 @@ void WorkerPanel::paintKey(QPainter& painter, const Columns& at) const {
             break;
         paintSymbol(painter,
             contributionSymbol(contribution, contribution == Contribution::Stale ? 2 : 0),
-            {free.left() + roundMarkSize * at.em / 2, 0}, roundMarkSize * at.em, m_theme);
+            {free.left() + roundMarkSize * at.em / 2, 0}, roundMarkSize * at.em, m_theme, at.em);
         free.setLeft(free.left() + indent + used + 0.6 * at.em);
     }
     if (waits().baseline.isEmpty())
