@@ -114,11 +114,11 @@ std::optional<Forecast> RunResults::prediction() const {
         return std::nullopt;
     std::optional<Forecast> known = forecast(
         modelled(scenario, m_measurements), scenario.architecture.kind, scenario.cluster.workers);
-    if (const std::optional<double> value = answer().own.value;
-        known && value && simulationInput(scenario))
+    if (const double value = answer().own.value.value_or(0);
+        known && value > 0 && simulationInput(scenario))
         known->epochSeconds = supports(scenario, Capability::GpuCosts)
-            ? known->epochSeconds * comparedValue(scenario, known->stepSeconds) / *value
-            : *value;
+            ? known->epochSeconds * comparedValue(scenario, known->stepSeconds) / value
+            : value;
     return known ? std::optional(asReported(*known)) : std::nullopt;
 }
 

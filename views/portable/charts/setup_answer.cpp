@@ -203,6 +203,20 @@ bool isLayoutTie(const Scenario& own, const Scenario& baseline, double factor) {
         && difference >= 0.005 && difference < layoutTie;
 }
 
+SetupAnswer outOfMemory(SetupAnswer answer, const QString& subject, const MemoryExcess& excess) {
+    answer.lead = subject
+        + HeadlineText::tr("Out of memory: needs %1, and a GPU has %2")
+              .arg(gibibyteText(excess.neededBytes), gibibyteText(excess.capacityBytes));
+    if (excess.onlyModelState)
+        answer.cause = HeadlineText::tr("That is without activations.");
+    if (answer.baseline)
+        answer.cause += u' '
+            + (answer.baseline->fits ? HeadlineText::tr("The baseline fits.")
+                                     : HeadlineText::tr("The baseline does not fit either."));
+    answer.cause = answer.cause.trimmed();
+    return answer;
+}
+
 SetupAnswer bothSides(const AnswerFacts& facts) {
     const Scenario& own = facts.scenario;
     SetupAnswer answer{{own, facts.name, colourOfSetup(own), facts.own.value, !memoryExcess(own)}};
@@ -240,19 +254,8 @@ SetupAnswer makeAnswer(const AnswerFacts& given) {
     const QString subject = facts.name.isEmpty() ? QString() : facts.name + QStringLiteral(": ");
     const bool asksMemory = quantity == WhatIfResult::Memory;
     SetupAnswer answer = bothSides(facts);
-    if (const std::optional<MemoryExcess> excess = memoryExcess(own); excess && !asksMemory) {
-        answer.lead = subject
-            + HeadlineText::tr("Out of memory: needs %1, and a GPU has %2")
-                  .arg(gibibyteText(excess->neededBytes), gibibyteText(excess->capacityBytes));
-        if (excess->onlyModelState)
-            answer.cause = HeadlineText::tr("That is without activations.");
-        if (answer.baseline)
-            answer.cause += u' '
-                + (answer.baseline->fits ? HeadlineText::tr("The baseline fits.")
-                                         : HeadlineText::tr("The baseline does not fit either."));
-        answer.cause = answer.cause.trimmed();
-        return answer;
-    }
+    if (const std::optional<MemoryExcess> excess = memoryExcess(own); excess && !asksMemory)
+        return outOfMemory(std::move(answer), subject, *excess);
     if (quantity == WhatIfResult::EpochTime && exceedsData(own)) {
         answer.own.value.reset();
         answer.lead = subject
