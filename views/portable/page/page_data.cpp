@@ -136,8 +136,9 @@ Json layoutData(const PageRun& run, const StageLayout& layout) {
                     tenth(path.x2()), tenth(path.y2()), tree, int(layout.isBetweenRacks(link))}));
         }
     return {{"w", layout.body.width()}, {"h", layout.body.height()}, {"cards", cards},
-        {"links", links}, {"middle", boxOf(layout.middle, origin)}, {"markScale", layout.markScale},
-        {"dotRadius", layout.dotRadius()}, {"frameScale", layout.frameScale},
+        {"links", links}, {"middle", boxOf(layout.middle, origin)},
+        {"markScale", tenth(100 * layout.markScale) / 100},
+        {"dotRadius", tenth(layout.dotRadius())}, {"frameScale", layout.frameScale},
         {"ring", layout.topology == Topology::Ring},
         {"inMiddle", layout.traffic == TrafficPlace::Middle}, {"twoWay", layout.twoWay},
         {"racks", racksData(layout, origin)}, {"trees", treesData(layout, origin)},
