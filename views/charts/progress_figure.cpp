@@ -45,7 +45,8 @@ public:
         m_isDisrupted = phases[first].isDisrupted();
         while (first > 0 && phases[first - 1].scenario == phases[first].scenario)
             --first; // a fault and its end change no setting
-        m_start = {phases[first].begin.seconds(), m_epochShare * epochsBefore(phases[first].begin)};
+        m_start = {phases[first].begin.seconds(),
+            m_epochShare * (epochsBefore(phases[first].begin) - epochsLost(phases[first].begin))};
         m_input = modelInputOfPhase(
             store, {.scenario = phases[first].scenario}, results.measurements());
     }
@@ -92,6 +93,23 @@ private:
         const EpochRow& last = *std::prev(next);
         return last.epoch + 1
             + std::min(1.0, (moment - last.end).seconds() / (last.end - last.begin).seconds());
+    }
+
+    /// An epoch of a fixed number of steps lacks the samples of dead workers.
+    double epochsLost(Time moment) const {
+        if (hasSampleEpochs(m_store.scenario())
+            || updatesOnArrival(m_store.scenario().architecture.kind))
+            return 0;
+        const PhaseList& phases = m_store.phases();
+        double lost = 0;
+        for (std::size_t index = 0; index < phases.size() && phases[index].begin < moment; ++index)
+            if (const auto dead = std::ranges::count(
+                    phases[index].disruptions, Disruption::Kind::Dead, &Disruption::kind);
+                dead > 0)
+                lost += static_cast<double>(dead)
+                    * (epochsAt(m_store, std::min(moment, phases.endOf(index)))
+                        - epochsAt(m_store, phases[index].begin));
+        return lost / m_store.scenario().cluster.workers;
     }
 
     static std::optional<double> settledSeconds(const std::optional<Forecast>& known) {
@@ -162,7 +180,8 @@ private:
         m_figure.marks = changeMarks(m_store, LearningClock::Seconds);
         QList<QPointF> points;
         for (const EpochRow& epoch : m_store.epochs())
-            points << QPointF(epoch.end.seconds(), m_epochShare * (epoch.epoch + 1));
+            points << QPointF(
+                epoch.end.seconds(), m_epochShare * (epoch.epoch + 1 - epochsLost(epoch.end)));
         if (!points.isEmpty())
             m_figure.series.push_back({.name = runKindText(run->kind),
                 .architecture = m_colour.kind,

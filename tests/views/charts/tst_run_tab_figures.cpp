@@ -93,6 +93,13 @@ private slots:
         QVERIFY(std::abs(delaySeconds(figure)) < 0.03); // one step
     }
 
+    void aDeadWorkersSamplesDoNotCount() {
+        const Figure figure
+            = progress({"architecture.kind=eager-solo", "epochs=2", "on_death=continue",
+                R"(faults=[{"at":{"step":50},"node":"worker-1","action":"kill"}])"});
+        QVERIFY(std::abs(figure.series.at(1).points.back().y() - 1.75) < 0.02);
+    }
+
     void aFaultMakesThePointsFallBehind() {
         const Figure figure = progress({"epochs=3",
             R"(faults=[{"at":{"cluster_s":1},"node":"worker-1","action":"freeze"},{"at":{"cluster_s":2},"node":"worker-1","action":"resume"}])"});
