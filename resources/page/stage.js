@@ -130,7 +130,8 @@ function paintStage(pen, round, t, layout, over) {
   paintCentre(pen, round, t, layout);
   layout.cards.forEach((card, node) => paintCard(pen, card, looks[node]));
   if (layout.captions) paintNotes(pen, looks, layout);
-  else layout.cards.forEach((card, node) => paintPills(pen, card, looks[node], layout.w));
+  else if (run.workers <= 8 || looks.filter(look => look.badge).length <= 3) // more badges would hide the workers
+    layout.cards.forEach((card, node) => paintPills(pen, card, looks[node], layout.w));
   paintContributions(pen, looks, layout);
   if (run.pointed >= 0) paintPointer(pen, layout.cards[run.pointed]);
   return looks;

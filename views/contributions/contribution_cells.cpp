@@ -12,8 +12,6 @@
 
 namespace ringside {
 
-namespace { } // namespace
-
 void ContributionPainter::paintCircles(QPainter& painter) const {
     const auto [first, last] = roundsOnScreen();
     for (Step round = first; round < last; ++round)
@@ -91,10 +89,9 @@ void ContributionPainter::paintShare(
     const double full = onTime * height, half = late * height / 2;
     const double gap = box.width() >= 4 ? 1 : 0;
     const QRectF column = box.adjusted(0, 0, -gap, 0);
+    painter.fillRect(QRectF(column.left(), column.bottom() - full, column.width(), full), m_fresh);
     painter.fillRect(
-        QRectF(column.left(), column.bottom() - full, column.width(), full), m_theme.text);
-    painter.fillRect(
-        QRectF(column.left(), column.bottom() - full - half, column.width(), half), m_late);
+        QRectF(column.left(), column.bottom() - full - half, column.width(), half), m_theme.text);
     if (overwritten && box.height() >= 4)
         painter.fillRect(QRectF(column.left(), column.top(), column.width(), 1.5), m_theme.culprit);
 }

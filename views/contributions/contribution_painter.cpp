@@ -28,7 +28,7 @@ ContributionPainter::ContributionPainter(const ContributionLayout& layout,
     , m_window(window)
     , m_rows(rows)
     , m_theme(theme)
-    , m_late(colorOf(Ink::Stale, theme))
+    , m_fresh(colorOf(contributionSymbol(Contribution::Fresh).shapes.front().ink, theme))
     , m_font(font) {
     const auto [first, last] = roundsOnScreen();
     m_stragglers = rows.stragglers(first, last);
@@ -153,11 +153,11 @@ bool ContributionPainter::paintLegend(QPainter* painter, const Occurring& has, b
         showsCircles() || m_rows.rounds() == 0 ? addCell(cell, contributionWord(cell.symbol()))
                                                : addShare(colour, height, cell.symbol());
     };
-    addContribution({.what = What::OnTime}, m_theme.text, 1);
+    addContribution({.what = What::OnTime}, m_fresh, 1);
     if (has.stale)
-        addContribution({.what = What::Late, .age = 1}, m_late, 0.5);
+        addContribution({.what = What::Late, .age = 1}, m_theme.text, 0.5);
     if (has.skipped)
-        addContribution({.what = What::Nothing}, m_late, 0);
+        addContribution({.what = What::Nothing}, m_theme.text, 0);
     if (has.dropped)
         addCell({.overwritten = 1}, ContributionText::tr("dropped"));
     if (has.lost)
@@ -248,7 +248,8 @@ void ContributionPainter::paintQuorums(QPainter& painter) const {
         const QRectF bar(left + gap / 2, m_layout.quorum.bottom() - height, step - gap, height);
         const bool few = 2 * mean < m_rows.workers();
         painter.setPen(step >= 4 ? outline : QPen(Qt::NoPen));
-        painter.setBrush(few ? (step >= 4 ? m_theme.panel : m_late) : m_theme.secondary);
+        painter.setBrush(
+            few ? (step >= 4 ? m_theme.panel : colorOf(Ink::Stale, m_theme)) : m_theme.secondary);
         painter.drawRect(step >= 4 ? bar.adjusted(0.5, 0.5, -0.5, -0.5) : bar);
         round = next;
     }

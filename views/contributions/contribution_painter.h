@@ -78,7 +78,7 @@ private:
     const ContributionWindow& m_window;
     const ContributionRows& m_rows;
     const Theme& m_theme;
-    QColor m_late; ///< fill of a late share
+    QColor m_fresh; ///< of the bars that stand for fresh gradients
     QFont m_font;
     std::vector<Slowdown> m_stragglers;
 };

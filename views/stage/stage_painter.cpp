@@ -5,6 +5,7 @@
 #include "views/portable/moment/frame_annotator.h"
 #include "views/portable/moment/stage_words.h"
 #include "views/portable/scene/scenes.h"
+#include "views/portable/stage/stage_captions.h"
 #include "views/portable/words/number_text.h"
 #include "views/stage/card_pills.h"
 #include "views/stage/grid_painter.h"
@@ -19,6 +20,7 @@
 #include <algorithm>
 #include <array>
 #include <cmath>
+#include <utility>
 
 namespace ringside {
 
@@ -45,9 +47,31 @@ double widthBetweenCards(const StageLayout& layout, const QRectF& line) {
     return 2 * half;
 }
 
-} // namespace
+/// Whether the ring, closed around its dead workers, runs through the text in its centre.
+bool bypassCrossesCentre(const StageLayout& layout, const StageFrame& frame) {
+    const std::size_t count = frame.nodes.size();
+    for (std::size_t from = 0; from < count && layout.trunks.empty(); ++from) {
+        if (frame.nodes[from].dead)
+            continue;
+        std::size_t to = from + 1;
+        while (frame.nodes[to % count].dead)
+            ++to;
+        if (to > from + 1
+            && distance(layout.path({Rank(from), Rank(to % count)}), layout.middle.center())
+                < 80 * layout.frameScale)
+            return true;
+    }
+    return false;
+}
 
-namespace {
+/// In a large cluster, more than a few badges would hide the workers. Stragglers keep their
+/// outline.
+bool hasTooManyBadges(const StageLayout& layout, const StageFrame& frame) {
+    return layout.workers > 8 && std::ranges::count_if(frame.nodes, [](const NodeFrame& node) {
+        return !badgeText(node).isEmpty();
+    }) > 3;
+}
+
 /// Of a font that the window has enlarged for a hall.
 double wordScale(const QFont& font) {
     constexpr double usual = 13; ///< pixels
@@ -141,6 +165,8 @@ void StagePainter::paintCentre(QPainter& painter, const StageFrame& frame, bool 
     if (frame.waitingSince) {
         figure = durationText((frame.at - *frame.waitingSince).seconds());
         caption = waitedCaption();
+    } else if (bypassCrossesCentre(m_layout, frame)) {
+        return;
     } else if (figure.isEmpty() && withTraffic) {
         figure = m_traffic.number;
         caption = trafficCaption(m_traffic);
@@ -148,9 +174,10 @@ void StagePainter::paintCentre(QPainter& painter, const StageFrame& frame, bool 
     const double k = m_frame.scale, middle = m_layout.middle.center().y();
     QRectF line(m_layout.middle.left(), middle - 25 * k, m_layout.middle.width(), 32 * k);
     const auto write = [&](const QRectF& box, const QString& text, double size, bool bold) {
-        for (const double factor : {1.0, 0.75}) {
+        for (const auto& [factor, margin] : {std::pair{1.0, 8 * k}, {0.75, 8 * k}, {0.6, 0.0}}) {
             painter.setFont(m_frame.sized(factor * size, bold));
-            if (paintFitted(painter, box, Qt::AlignHCenter, text) > 0)
+            if (paintFitted(painter, box.adjusted(margin, 0, -margin, 0), Qt::AlignHCenter, text)
+                > 0)
                 return;
         }
     };
@@ -220,8 +247,10 @@ bool StagePainter::hasPromptDetail(const StageCaption& caption) const {
     QRectF words(QPointF(), QSizeF(detail.width(), detail.height() + 34 * m_frame.scale));
     words.moveCenter(promptRoom().center());
     return !m_layout.hasTrees() && words.height() <= promptRoom().height()
-        && std::ranges::none_of(
-            m_layout.cards, [&](const CardPlace& card) { return card.rect.intersects(words); });
+        && std::ranges::none_of(m_layout.cards, [&](const CardPlace& card) {
+               const double labels = 14 * card.scale;
+               return card.rect.adjusted(0, -labels, 0, labels).intersects(words);
+           });
 }
 
 void StagePainter::paintPrompt(QPainter& painter, const StageCaption& caption) const {
@@ -296,7 +325,7 @@ void StagePainter::paintIdleHeader(QPainter& painter, const QRectF& room, const 
     words = fits(full) || promptRoom().isEmpty() ? full : caption.promptDetail;
     while (!fits(words) && words.contains(stop)) // drop whole sentences before eliding
         words.truncate(words.lastIndexOf(stop) + 1);
-    painter.drawText(room.translated(0, 2), flags,
+    painter.drawText(room.translated(0, -1), flags,
         fits(words) ? words : metrics.elidedText(words, Qt::ElideRight, 1.5 * room.width()));
 }
 
@@ -347,14 +376,15 @@ void StagePainter::paintMoment(QPainter& painter, const StageFrame& frame,
     }
     if (m_scene)
         paintNotes(painter, m_frame, m_layout, frame);
-    for (std::size_t i = 0; !m_scene && i < frame.nodes.size() && i < m_layout.cards.size(); ++i)
+    const bool withPills = !m_scene && !hasTooManyBadges(m_layout, frame);
+    for (std::size_t i = 0; withPills && i < frame.nodes.size() && i < m_layout.cards.size(); ++i)
         paintPills(
             painter, m_style, m_layout.cards[i], frame.nodes[i], m_layout.workers, m_layout.body);
     paintContributions(painter, frame);
     paintWaits(painter, m_style, m_layout, frame.waits);
     if (!caption.prompt.isEmpty())
         paintPrompt(painter, caption);
-    else if (withTraffic || m_plain)
+    else if (withTraffic || (m_plain && !bypassCrossesCentre(m_layout, frame)))
         paintSumScale(painter);
     paintPointer(painter, caption);
     if (!m_plain)

@@ -251,7 +251,9 @@ private slots:
         const QImage image = bench.picture();
         qInfo("20,000 rounds of 2 workers painted in %.1f ms of processor time",
             1e3 * double(std::clock() - before) / CLOCKS_PER_SEC);
-        const QRgb solid = Theme::light().text.rgb();
+        const QRgb solid
+            = colorOf(contributionSymbol(Contribution::Fresh).shapes.front().ink, Theme::light())
+                  .rgb();
         const QRectF always = view.layoutOfCells().row(0), seldom = view.layoutOfCells().row(1);
         const int x = int(always.center().x());
         QCOMPARE(image.pixel(x, int(always.top()) + 5), solid);

@@ -69,7 +69,7 @@ private slots:
                     }
                     if (workers <= 4 && servers == 1 && size.width() > 700)
                         QVERIFY(layout.cards[0].style
-                            == (kind == 0 || workers == 1 ? CardStyle::Full : CardStyle::Round));
+                            == (workers == 1 ? CardStyle::Full : CardStyle::Round));
                 }
             }
     }

@@ -182,15 +182,28 @@ bool placeOnEllipse(StageLayout& layout, CardStyle style, double stretch, double
     return false;
 }
 
+/// The largest round workers that fit around the start of the servers' links.
+bool placeRoundStar(StageLayout& layout, int servers) {
+    for (double d = 0.3 * layout.body.height(); d >= (layout.workers > 8 ? 36 : 48); d *= 0.97) {
+        layout.scale = d / cardSize(CardStyle::Round, 1).width();
+        if (placeStar(layout, servers, CardStyle::Round))
+            return true;
+    }
+    return false;
+}
+
 /// A circle where its workers are legible, else an ellipse. Python calls and the residuals of
 /// compression need the width of a card.
 bool placeRound(StageLayout& layout, const Scenario& scenario) {
     const bool isCircular = layout.topology == Topology::Ring || layout.topology == Topology::Racks
         || layout.topology == Topology::Neighbours || layout.topology == Topology::Mesh;
-    if (!isCircular || layout.workers < 2 || layout.rackSize < layout.workers
+    const bool isStar = layout.topology == Topology::Star;
+    if ((!isCircular && !isStar) || layout.workers < 2 || layout.rackSize < layout.workers
         || !supports(scenario, Capability::BuiltInMessages)
         || scenario.architecture.compression != Compression::None)
         return false;
+    if (isStar)
+        return placeRoundStar(layout, scenario.architecture.servers);
     const double legible = layout.workers <= maxCountedSum ? 78 : layout.workers <= 8 ? 62 : 42;
     const double minStretch = layout.topology == Topology::Mesh ? 1.5 : 1; // for crossing links
     for (const double minDiameter :
@@ -458,7 +471,7 @@ StageLayout layoutNetwork(const Scenario& scenario, const QRectF& area, double w
     const bool isRound = placeRound(layout, scenario);
     if (!isRound)
         placeNodes(layout, scenario, largest);
-    if (isRound)
+    if (isRound && layout.trunks.empty())
         placeSumScale(layout);
     else if (!centreIsFree(layout))
         layout.traffic = TrafficPlace::LegendRow;

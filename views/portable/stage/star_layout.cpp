@@ -2,6 +2,8 @@
 #include "views/portable/stage/stage_layout.h"
 
 #include <algorithm>
+#include <cmath>
+#include <numbers>
 
 namespace ringside {
 
@@ -27,6 +29,64 @@ struct StarAxes {
 
 bool runsDown(const StageLayout& layout) {
     return layout.body.height() > 0.9 * layout.body.width();
+}
+
+/// Adds `count` cards like `server`, each at the end of a trunk that starts at `junction`.
+void placeServers(StageLayout& layout, int count, CardPlace server, double junction, double trunk) {
+    const StarAxes axes{layout.body, runsDown(layout)};
+    const QSizeF size = axes.turned(server.rect.size());
+    const double pitch
+        = std::min(axes.turned(layout.body.size()).height() / count, 1.6 * size.height());
+    const double end = junction + trunk;
+    for (int i = 0; i < count; ++i) {
+        const double across = (i - (count - 1) / 2.0) * pitch;
+        server.rect = axes.rect(end + size.width() / 2, across, server.rect.size());
+        layout.cards.push_back(server);
+        layout.trunks.emplace_back(axes.point(junction, 0), axes.point(end, across));
+    }
+}
+
+/// Places round workers on an arc that opens towards the servers. Their links meet in its centre.
+bool placeArc(StageLayout& layout, int servers) {
+    const StarAxes axes{layout.body, runsDown(layout)};
+    const double frame = layout.frameScale;
+    const QSizeF space = axes.turned(layout.body.size() - QSizeF(8, 20) * frame);
+    const QSizeF size = cardSize(CardStyle::Round, layout.scale);
+    const double d = size.width();
+    const double radius = (std::min(space.height(), 0.72 * space.width()) - d) / 2;
+    if (radius < 1.25 * d)
+        return false;
+    const double pitch = 2 * std::asin(0.71 * d / radius); // bounding boxes do not overlap
+    const double halfAngle = pitch * (layout.workers - 1) / 2;
+    const double serverScale = std::min({1.25 * frame, space.width() / 400,
+        space.height() / (servers * (axes.turned(cardSize(CardStyle::Compact, 1)).height() + 8))});
+    if (halfAngle > (servers > 2 ? 0.66 : 0.75) * std::numbers::pi || serverScale < 0.85)
+        return false;
+    const QSizeF serverSize = cardSize(CardStyle::Compact, serverScale),
+                 server = axes.turned(serverSize);
+    const double block = radius + d / 2;
+    const double trunk = std::min(space.width() - block - server.width(), 280 * frame);
+    const double junction = (block - trunk - server.width()) / 2;
+    const double overhang = std::max(0.0, d / 2 - radius * std::cos(halfAngle)) + 8 * frame;
+    if (trunk < overhang)
+        return false;
+
+    for (Rank rank = 0; rank < layout.workers; ++rank) {
+        const double angle = rank * pitch - halfAngle;
+        const auto at = [&](double distance) {
+            return axes.point(junction - distance * std::cos(angle), distance * std::sin(angle));
+        };
+        layout.cards.push_back(
+            {{at(radius) - QPointF(d, d) / 2, size}, CardStyle::Round, layout.scale});
+        layout.ports.emplace_back(at(radius - d / 2), at(radius - d / 2 - 10 * frame));
+    }
+    placeServers(layout, servers, {QRectF(QPointF(), serverSize), CardStyle::Compact, serverScale},
+        junction, trunk);
+    const double above = (space.height() - server.height()) / 2;
+    if (servers == 1 && !axes.down && above >= 60 * frame)
+        layout.middle = QRectF(axes.point(junction + overhang, -space.height() / 2),
+            QSizeF(trunk + server.width() - overhang, above));
+    return true;
 }
 
 /// Places the workers in `rowsPerSide` rows on each side of a channel that their links run through.
@@ -76,14 +136,9 @@ bool placeRows(StageLayout& layout, int servers, CardStyle style, int rowsPerSid
             = rows == 1 ? axes.point(along + card.width() / 2, 0) : axes.point(along, edge);
         layout.ports.emplace_back(own, rows == 1 ? own : axes.point(along, side * clear));
     }
-    const double pitch = std::min(room.height() / servers, 1.6 * server.height());
-    const double end = start + block + trunk, junction = start + block;
-    for (int i = 0; i < servers; ++i) {
-        const double across = (i - (servers - 1) / 2.0) * pitch;
-        layout.cards.push_back(
-            {axes.rect(end + server.width() / 2, across, serverSize), serverStyle, serverScale});
-        layout.trunks.emplace_back(axes.point(junction, 0), axes.point(end, across));
-    }
+    const double junction = start + block;
+    placeServers(layout, servers, {QRectF(QPointF(), serverSize), serverStyle, serverScale},
+        junction, trunk);
     const double above = (room.height() - server.height()) / 2;
     layout.middle = servers > 1 || axes.down || above < 60 * frame
         ? QRectF()
@@ -94,6 +149,8 @@ bool placeRows(StageLayout& layout, int servers, CardStyle style, int rowsPerSid
 } // namespace
 
 bool placeStar(StageLayout& layout, int servers, CardStyle style) {
+    if (style == CardStyle::Round)
+        return placeArc(layout, std::max(1, servers));
     const int maxRows = style == CardStyle::Disc && layout.workers > 16 ? 8 : 1;
     for (int rows = 1; rows <= maxRows; ++rows)
         if (placeRows(layout, std::max(1, servers), style, rows))

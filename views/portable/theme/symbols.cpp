@@ -189,7 +189,7 @@ Symbol contributionSymbol(Contribution contribution, int staleness) {
                                          : QString::number(staleness);
     switch (contribution) {
     case Contribution::Fresh:
-        return {{{sumInk(3, 8), {circlePolygon(label.isEmpty() ? 0.25 : 0.5)}}}, 1, label};
+        return {{{sumInk(5, 8), {circlePolygon(label.isEmpty() ? 0.25 : 0.5)}}}, 1, label};
     case Contribution::Stale:
         return {{{Ink::Text, {circlePolygon(0.5)}}}, 1, label, Ink::Panel};
     case Contribution::Skipped:
