@@ -136,7 +136,9 @@ private slots:
             };
             for (const CardPlace& card : layout.cards) {
                 QVERIFY(card.style == CardStyle::Round);
-                QVERIFY(std::abs(radius(card) - radius(layout.cards[0])) < 0.5);
+                // Four workers form a diamond, which is wider than high for the text inside.
+                const bool isSide = layout.workers == 4 && (&card - layout.cards.data()) % 2 == 1;
+                QVERIFY(std::abs(radius(card) - radius(layout.cards[isSide ? 1 : 0])) < 0.5);
                 QVERIFY(layout.body.contains(layout.contributionRect(card)));
             }
             QVERIFY(layout.path({0, 1}).length() > layout.cards[0].rect.width() / 2);

@@ -205,7 +205,10 @@ bool placeRound(StageLayout& layout, const Scenario& scenario) {
     if (isStar)
         return placeRoundStar(layout, scenario.architecture.servers);
     const double legible = layout.workers <= maxCountedSum ? 78 : layout.workers <= 8 ? 62 : 42;
-    const double minStretch = layout.topology == Topology::Mesh ? 1.5 : 1; // for crossing links
+    // A mesh needs width for its crossing links, and four workers for the text between them.
+    const double minStretch = layout.topology == Topology::Mesh ? 1.5
+        : layout.workers == 4                                   ? 1.25
+                                                                : 1;
     for (const double minDiameter :
         {legible, std::max(38.0, 0.85 * legible), std::max(38.0, 0.74 * legible), 38.0})
         for (const double stretch : {1.0, 1.3, 1.7, 2.3, 3.0})
