@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """A laptop and a projector: a real window manager, two RandR monitors and real X input."""
+import ctypes.util
 import os
 import shutil
 import subprocess
@@ -16,6 +17,11 @@ BUILD = Path(os.environ.get("RINGSIDE_BUILD", PROGRAMS.parent))
 MANAGER = os.environ.get("RINGSIDE_WINDOW_MANAGER", "openbox")
 HAS_TOOLS = os.environ.get("RINGSIDE_REQUIRE_TOOLS") or all(map(shutil.which, ("Xvfb", "xdotool", "xrandr", MANAGER)))
 LAPTOP, PROJECTOR, OLD_PROJECTOR = (0, 1280, 800), (1280, 1920, 1080), (1280, 1024, 768)  # x, width, height
+
+
+class ScreenSaverInfo(ctypes.Structure):
+    _fields_ = [("window", ctypes.c_ulong), ("state", ctypes.c_int), ("kind", ctypes.c_int),
+                ("since", ctypes.c_ulong), ("idle", ctypes.c_ulong), ("mask", ctypes.c_ulong)]
 
 
 @unittest.skipUnless(HAS_TOOLS, "needs Xvfb, xdotool, xrandr and openbox")
@@ -97,6 +103,24 @@ class Projector(unittest.TestCase):
                 self.until(lambda: ("Replay speed" in self.gui.ask("texts")) == details)
         self.press_in(PROJECTOR, "ctrl+q")
         self.assertEqual(self.gui.process.wait(TIMEOUT_S), 0)
+
+    @unittest.skipUnless(ctypes.util.find_library("Xss"), "needs libXss")
+    def test_a_still_picture_resets_the_screen_saver(self):
+        xss = ctypes.CDLL(ctypes.util.find_library("Xss"))
+        xss.XOpenDisplay.restype = ctypes.c_void_p
+        display = ctypes.c_void_p(xss.XOpenDisplay(self.environment["DISPLAY"].encode()))
+        self.addCleanup(xss.XCloseDisplay, display)
+        idle = []
+
+        def was_reset_four_times():
+            info = ScreenSaverInfo()
+            xss.XScreenSaverQueryInfo(display, xss.XDefaultRootWindow(display), ctypes.byref(info))
+            idle.append(info.idle)
+            return sum(later < earlier for earlier, later in zip(idle, idle[1:])) >= 4
+
+        self.plug(None)
+        self.pointer.press("F11")
+        self.until(was_reset_four_times)
 
     def test_a_lesson_follows_its_display_and_keeps_its_answer_hidden(self):
         self.pointer.press("alt+4")
