@@ -46,9 +46,17 @@ void StyledWindow::restyle(const QString& sheet) {
     for (QWidget* widget : findChildren<QWidget*>())
         if (widget->testAttribute(Qt::WA_WState_Polished))
             m_stale.emplace_back(widget);
-    restyleVisible();
+    if (!m_collectsChanges)
+        restyleVisible();
     m_delaysPaint = true;
     m_timer.start(pauseMs);
+}
+
+void StyledWindow::restyleOnce(const std::function<void()>& changes) {
+    m_collectsChanges = true;
+    changes();
+    m_collectsChanges = false;
+    restyleVisible();
 }
 
 void StyledWindow::setExtraRules(const QString& rules) {

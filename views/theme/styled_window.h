@@ -23,6 +23,8 @@ public:
     void restyle(const QString& sheet);
     /// They follow whatever restyle() is given.
     void setExtraRules(const QString& rules);
+    /// Applies all changes of style that the function makes in one pass.
+    void restyleOnce(const std::function<void()>& changes);
     /// Runs `task` when every widget has the current style, unless `context` is gone by then. If it
     /// is a widget, showing it runs the task at the next paint.
     void afterRestyling(QObject* context, std::function<void()> task);
@@ -39,6 +41,7 @@ private:
     std::deque<QPointer<QWidget>> m_stale;
     std::deque<std::pair<QPointer<QObject>, std::function<void()>>> m_tasks;
     QTimer m_timer;
+    bool m_collectsChanges = false;
 };
 
 } // namespace ringside

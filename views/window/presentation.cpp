@@ -136,10 +136,12 @@ void Presentation::set(bool on) {
     m_bench.window->menuBar()->setVisible(!on);
     m_page->setPresenting(on);
     emit toggled(on);
-    arrange(m_bench.tabs->current());
+    m_bench.window->restyleOnce([this] {
+        arrange(m_bench.tabs->current());
+        m_on ? scaleOtherPages() : m_bench.appearance.setMinTextScale(1);
+    });
     if (m_bench.tabs->current() == Tab::Run)
         m_page->setFocus();
-    on ? scaleOtherPages() : m_bench.appearance.setMinTextScale(1);
     // Hidden pages count for the window's minimum size, so leaving waits for their smaller fonts.
     if (on)
         applyWindowState();
