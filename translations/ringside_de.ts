@@ -5554,10 +5554,6 @@
         <translation>Clusterzeit (s)</translation>
     </message>
     <message>
-        <source>Bands: five seeds</source>
-        <translation>Bänder: fünf Seeds</translation>
-    </message>
-    <message>
         <source>lines are means and bands are ranges of five seeds, without those that diverged</source>
         <translation>Linien sind Mittelwerte und Bänder Spannweiten von fünf Seeds, ohne die divergierten</translation>
     </message>
@@ -5584,6 +5580,10 @@
     <message>
         <source>Target</source>
         <translation>Zielwert</translation>
+    </message>
+    <message>
+        <source>Five simulated seeds, no faults</source>
+        <translation>Fünf simulierte Seeds, ohne Störungen</translation>
     </message>
 </context>
 <context>
@@ -7399,6 +7399,10 @@
     <message>
         <source>now</source>
         <translation>jetzt</translation>
+    </message>
+    <message>
+        <source>Without faults</source>
+        <translation>Ohne Störungen</translation>
     </message>
 </context>
 <context>
@@ -15680,8 +15684,8 @@ Fashion-MNIST-Bilder: Zalando SE, MIT-Lizenz.</translation>
         <translation>Skalierung</translation>
     </message>
     <message>
-        <source>Points: run. Lines: model.</source>
-        <translation>Punkte: Lauf. Linien: Modell.</translation>
+        <source>● run   ― model   (in cluster time)</source>
+        <translation>● Lauf   ― Modell   (in Clusterzeit)</translation>
     </message>
 </context>
 <context>
@@ -21286,6 +21290,18 @@ bei %2</translation>
     <message>
         <source>rounds stale</source>
         <translation>Runden alt</translation>
+    </message>
+    <message>
+        <source>%1, simulated for the same samples: %2</source>
+        <translation>%1, für dieselben Beispiele simuliert: %2</translation>
+    </message>
+    <message>
+        <source>%1, same samples: %2</source>
+        <translation>%1, dieselben Beispiele: %2</translation>
+    </message>
+    <message>
+        <source>%1, same samples</source>
+        <translation>%1, dieselben Beispiele</translation>
     </message>
 </context>
 <context>

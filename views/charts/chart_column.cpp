@@ -45,7 +45,7 @@ ChartColumn::ChartColumn(RunResults& results, QWidget* parent)
     , m_runButtons(new QWidget)
     , m_measure(new QPushButton(tr("Measure"))) {
     m_parking->hide();
-    m_key->setText(tr("Points: run. Lines: model."));
+    m_key->setText(tr("● run   ― model   (in cluster time)"));
     m_measure->setObjectName(QStringLiteral("header"));
     m_measure->setToolTip(
         tr("Tests the model: loads a larger example, and times it on this computer without "

@@ -55,7 +55,8 @@ public:
         m_figure
             = {.title = chartTitle(ChartKind::Progress), .labelsAtEnds = true, .fixedStyles = true};
         const std::optional<double> own = ownSeconds(),
-                                    other = own ? baselineSeconds() : std::nullopt;
+                                    other
+            = own && !m_isDisrupted ? baselineSeconds() : std::nullopt;
         if (!own && m_store.epochs().empty())
             return {.title = m_figure.title,
                 .emptyText = ProgressText::tr("A run adds a point for each epoch.")};
@@ -64,18 +65,15 @@ public:
         if (other && m_setup.baseline)
             scenarios.push_back(m_setup.baseline->scenario);
         const ResultNames names = nameResults(scenarios, {.style = NameStyle::Brief});
-        if (other) {
-            const SetupColour plain = colourOfSetup(scenarios.back());
+        if (other)
             addLine(names.names.back(), *other,
-                colourOfSetup(scenarios.back(),
-                    plain.kind == m_colour.kind && plain.variant == m_colour.variant),
-                2);
-        }
+                colourOfBaseline(m_setup.scenario, scenarios.back()), 2);
         if (own)
             addLine(!supports(m_setup.scenario, Capability::BuiltInMessages)
                     ? ProgressText::tr("built-in")
-                    : other ? names.names.front()
-                            : capital(architectureShortName(m_colour.kind)),
+                    : m_isDisrupted ? ProgressText::tr("Without faults")
+                    : other         ? names.names.front()
+                                    : capital(architectureShortName(m_colour.kind)),
                 *own, m_colour, 2.4);
         addPoints();
         m_figure.stamps = names.caption;
@@ -134,25 +132,28 @@ private:
         if (!input || !hasStatedTimes(m_setup.scenario))
             return std::nullopt;
         const std::optional<AnswerSide>& side = m_results.answer().baseline;
-        return m_isDisrupted || !side ? settledSeconds(forecast(*input)) : side->value;
+        return side ? side->value : settledSeconds(forecast(*input));
     }
 
-    /// They hold the planned run, so that only the points and the cursor move. A longer run doubles
-    /// them.
+    /// They hold ten epochs from the last change, so that only the points and the cursor move. They
+    /// double when they are full.
     void setAxes(double epochSeconds) {
         const double done
             = m_store.epochs().empty() ? m_start.y() : m_store.epochs().back().epoch + 1;
-        double epochs = 20;
-        while (epochs < done + 1)
-            epochs *= 2;
+        double ahead = 10;
+        while (std::floor(m_start.y()) + ahead < done + 1)
+            ahead *= 2;
+        double epochs = std::floor(m_start.y()) + ahead;
         const double planned = m_store.run() ? m_store.epochIndex().expectedEpochs()
                                              : m_setup.scenario.training.epochs;
         epochs = std::max({std::min(epochs, std::ceil(planned)), done, 1.0});
         m_figure.y = niceAxis(0, epochs, static_cast<int>(std::min(epochs, 4.0)));
         m_figure.y.title = ProgressText::tr("Epochs");
-        m_figure.x = niceAxis(0,
-            std::max(m_start.x() + (epochs - m_start.y()) * epochSeconds, clusterSeconds(m_store)),
-            6);
+        m_figure.y.high = epochs;
+        const double predicted = m_start.x() + (epochs - m_start.y()) * epochSeconds;
+        m_figure.x = niceAxis(0, std::max(predicted, clusterSeconds(m_store)), 12);
+        if (predicted >= clusterSeconds(m_store))
+            m_figure.x.high = predicted;
         m_figure.x.seconds = 1;
         m_figure.x.title = ProgressText::tr("Cluster time (s)");
     }
@@ -203,6 +204,20 @@ private:
     Figure m_figure;
 };
 
+/// Keeps two epochs before the change, which show the former slope.
+void zoomToLastChange(Figure& figure) {
+    if (figure.series.size() < 2 || figure.series.back().marker == Marker::None)
+        return;
+    const double first = std::floor(figure.series.front().points.front().y()) - 2;
+    const QList<QPointF>& points = figure.series.back().points;
+    const auto kept = std::ranges::lower_bound(points, first, {}, &QPointF::y);
+    if (first < 1 || kept == points.end())
+        return;
+    figure.x.low = kept->x();
+    figure.y.low = first;
+    figure.y.step = 1;
+}
+
 } // namespace
 
 std::optional<Figure> progressOfSetups(RunResults& results, const ChartChoice&) {
@@ -210,15 +225,20 @@ std::optional<Figure> progressOfSetups(RunResults& results, const ChartChoice&) 
     return ProgressChart(results, results.showsRun() ? results.session().store() : noRun).figure();
 }
 
-void fitProgress(Figure& figure, RunResults& results, PanelSize) {
+void fitProgress(Figure& figure, RunResults& results, PanelSize size) {
     for (FigureSeries& series : figure.series)
         if (const qsizetype colon = series.endLabel.lastIndexOf(u": "); colon >= 0)
             series.endLabel = series.endLabel.first(colon) + u'\n'
                 + ProgressText::tr("%1 each").arg(series.endLabel.sliced(colon + 2));
     figure.y.title.clear(); // the tab names it
-    if (results.session().state() != SessionState::Idle)
-        figure.marks.push_back(
-            {clusterSeconds(results.session().store()), ProgressText::tr("now")});
+    figure.isCompact = true;
+    if (size == PanelSize::Normal)
+        zoomToLastChange(figure);
+    if (results.session().state() == SessionState::Idle)
+        return;
+    const double now = clusterSeconds(results.session().store());
+    const bool hasSpace = now - figure.x.low < 0.6 * (figure.x.high - figure.x.low);
+    figure.marks.push_back({now, hasSpace ? ProgressText::tr("now") : QString()});
 }
 
 } // namespace ringside

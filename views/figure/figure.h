@@ -202,6 +202,9 @@ struct Figure {
     /// A series' colour depends only on its architecture and variant, and repeats every five
     /// variants.
     bool fixedStyles = false;
+    /// For a low chart on screen: markers are solid, the x ticks have units in place of a title,
+    /// and the labels of marks are inside the plot.
+    bool isCompact = false;
     /// Where the figure comes from, for the file's metadata: "scenario" (JSON), "seed", "version",
     /// "recorded", "run".
     QMap<QString, QString> source;

@@ -164,6 +164,10 @@ void FigureChart::applyTheme() {
     }
     m_ownGrid->setPen(m_y->gridLinePen());
     m_ownTicks->setPen(m_y->linePen());
+    // Without ticks, Qt Charts leaves an axis' line where it last was.
+    for (QValueAxis* axis : {m_x, m_y})
+        if (hasOwnTicks(axis == m_x ? Qt::Horizontal : Qt::Vertical))
+            axis->setLinePen(QPen(Qt::NoPen));
 }
 
 void FigureChart::applyAxis(QValueAxis* axis, const FigureAxis& figureAxis) {

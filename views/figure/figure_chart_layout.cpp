@@ -90,7 +90,7 @@ void FigureChart::drawOwnTicks() {
 
 QString FigureChart::tickLabel(Qt::Orientation along, double position) const {
     if (along == Qt::Horizontal)
-        return m_figure.x.numberAt(position);
+        return m_figure.isCompact ? m_figure.x.labelAt(position) : m_figure.x.numberAt(position);
     return m_standalone ? m_figure.y.numberAt(position) : m_figure.y.labelAt(position);
 }
 
@@ -118,7 +118,8 @@ bool FigureChart::labelsAtEnds() const {
 }
 
 QString FigureChart::xTitle() const {
-    return m_density == Density::WithoutLegendRows && size().height() < 6 * m_textPixels
+    return m_figure.isCompact
+            || (m_density == Density::WithoutLegendRows && size().height() < 6 * m_textPixels)
         ? QString()
         : m_figure.x.tickTitle();
 }

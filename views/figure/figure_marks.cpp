@@ -42,8 +42,9 @@ std::vector<PlacedMark> placed(const FigureChart& chart, const QRectF& area) {
             continue;
         const double x = lineX(chart, figure.marks[i].x, area);
         const double width = metrics.horizontalAdvance(figure.marks[i].text);
-        const double edge = chart.size().width() - 0.5 * gap;
-        marks.push_back({i, x, std::max(std::min(x - 0.2 * gap, edge - width), 0.0), width, 0});
+        const double edge = figure.isCompact ? area.right() : chart.size().width() - 0.5 * gap;
+        const double left = x + (figure.isCompact ? 0.3 : -0.2) * gap;
+        marks.push_back({i, x, std::max(std::min(left, edge - width), 0.0), width, 0});
     }
     std::stable_sort(marks.begin(), marks.end(),
         [](const PlacedMark& a, const PlacedMark& b) { return a.left < b.left; });
@@ -62,14 +63,28 @@ std::vector<PlacedMark> placed(const FigureChart& chart, const QRectF& area) {
     return marks;
 }
 
-double rowCentre(const FigureChart& chart, std::size_t row) {
-    return chart.plotArea().top()
-        - (0.2 + markRowHeight * (double(row) + 0.5)) * chart.textPixels();
+/// A compact chart has rising lines, so a label goes below them, or else to the top of the plot.
+double rowCentre(const FigureChart& chart, const PlacedMark& mark) {
+    const QRectF area = chart.plotArea();
+    const double offset = (0.2 + markRowHeight * (double(mark.row) + 0.5)) * chart.textPixels();
+    if (!chart.figure().isCompact)
+        return area.top() - offset;
+    const QLineF edge(
+        mark.left, area.bottom() + 1, mark.left, area.bottom() - offset - 0.6 * chart.textPixels());
+    for (const FigureSeries& series : chart.figure().series)
+        for (qsizetype i = 1; i < series.points.size(); ++i)
+            if (edge.intersects(
+                    {chart.toScene(series.points[i - 1]), chart.toScene(series.points[i])})
+                == QLineF::BoundedIntersection)
+                return area.top() + offset;
+    return area.bottom() - offset;
 }
 
 } // namespace
 
 int markRows(const FigureChart& chart) {
+    if (chart.figure().isCompact)
+        return 0;
     std::size_t rows = 0;
     const auto [left, right] = chart.sideMargins();
     const QRectF area(left, 0, std::max(1.0, chart.size().width() - left - right), 1);
@@ -86,8 +101,8 @@ void paintMarkLines(QPainter& painter, const FigureChart& chart) {
     pen.setDashPattern({3, 2});
     painter.setPen(pen);
     for (const PlacedMark& mark : placed(chart, area)) {
-        const double top = mark.row < mostRows
-            ? rowCentre(chart, mark.row) + 0.6 * chart.textPixels()
+        const double top = mark.row < mostRows && !chart.figure().isCompact
+            ? rowCentre(chart, mark) + 0.6 * chart.textPixels()
             : area.top();
         painter.drawLine(QPointF(mark.line, area.bottom()), QPointF(mark.line, top));
     }
@@ -100,9 +115,10 @@ void paintMarkWords(QPainter& painter, const FigureChart& chart) {
     for (const PlacedMark& mark : placed(chart, chart.plotArea())) {
         if (mark.row >= mostRows)
             continue;
-        const QRectF ground(mark.left - 2, rowCentre(chart, mark.row) - 0.62 * chart.textPixels(),
+        const QRectF ground(mark.left - 2, rowCentre(chart, mark) - 0.62 * chart.textPixels(),
             mark.width + 4, 1.24 * chart.textPixels());
-        if (!chart.transparent()) // no other mark's line runs through words
+        if (!chart.transparent()
+            && !chart.figure().isCompact) // no other mark's line runs through words
             painter.fillRect(ground, chart.theme().panel);
         painter.drawText(QPointF(mark.left, ground.center().y() + metrics.capHeight() / 2),
             metrics.elidedText(chart.figure().marks[mark.mark].text, Qt::ElideRight,

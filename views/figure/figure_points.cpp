@@ -53,7 +53,7 @@ QPainterPath markerPath(Marker marker, QPointF centre, double radius) {
 }
 
 double markerRadius(const FigureChart& chart) {
-    return (chart.standalone() ? 0.27 : 0.32) * chart.textPixels();
+    return (chart.standalone() || chart.figure().isCompact ? 0.27 : 0.32) * chart.textPixels();
 }
 
 namespace {
@@ -127,8 +127,10 @@ void paintWhiskers(QPainter& painter, const FigureChart& chart, const PlacedMark
 void paintMarker(QPainter& painter, const FigureChart& chart, const QPainterPath& marker,
     MarkerFilling filling, const QColor& colour) {
     const bool solid = filling == MarkerFilling::Full
-        && std::ranges::count(chart.figure().series, MarkerFilling::None, &FigureSeries::filling)
-            > 0;
+        && (chart.figure().isCompact
+            || std::ranges::count(
+                   chart.figure().series, MarkerFilling::None, &FigureSeries::filling)
+                > 0);
     painter.setPen(
         QPen(colour, 0.1 * chart.textPixels(), Qt::SolidLine, Qt::FlatCap, Qt::MiterJoin));
     painter.setBrush(solid ? colour : chart.theme().panel);

@@ -34,6 +34,12 @@ SetupColour colourOfSetup(const Scenario& scenario, bool isFaint) {
     return {scenario.architecture.kind, variant + (isFaint ? sameStyle : 0), isFaint};
 }
 
+SetupColour colourOfBaseline(const Scenario& own, const Scenario& baseline) {
+    return colourOfSetup(baseline,
+        baseline.architecture.kind == own.architecture.kind
+            && colourOfSetup(baseline).variant == colourOfSetup(own).variant);
+}
+
 bool shareCurve(const Scenario& own, const Scenario& other) {
     return own.cluster.emulate && own.cluster.compute.kind == ComputeKind::Fixed
         && differOnlyInLearning(own, other);

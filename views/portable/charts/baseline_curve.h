@@ -15,6 +15,7 @@ struct SetupColour {
     bool isFaint = false; ///< for a baseline that would else look like another setup
 };
 SetupColour colourOfSetup(const Scenario&, bool isFaint = false);
+SetupColour colourOfBaseline(const Scenario& own, const Scenario& baseline);
 /// Numbers the values of the architecture's main option, from 0 for the default.
 int mainOptionVariant(const Scenario&);
 

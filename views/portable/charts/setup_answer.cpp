@@ -222,9 +222,7 @@ SetupAnswer bothSides(const AnswerFacts& facts) {
     SetupAnswer answer{{own, facts.name, colourOfSetup(own), facts.own.value, !memoryExcess(own)}};
     if (const std::optional<Baseline>& baseline = facts.baseline) {
         const Scenario& other = baseline->scenario;
-        const bool looksAlike = other.architecture.kind == own.architecture.kind
-            && colourOfSetup(other).variant == answer.own.colour.variant;
-        answer.baseline = AnswerSide{other, baseline->name, colourOfSetup(other, looksAlike),
+        answer.baseline = AnswerSide{other, baseline->name, colourOfBaseline(own, other),
             facts.other.value, !memoryExcess(other)};
         answer.isBaselineHeld = baseline->isHeld;
     }
