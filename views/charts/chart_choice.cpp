@@ -49,7 +49,7 @@ void ChartColumn::makeChooser() {
     m_tabs->setExpanding(false);
     connect(m_tabs, &QTabBar::currentChanged, this, [this](int index) {
         const bool wasEnlarged = std::ranges::any_of(panels(), &ChartPanel::isEnlarged),
-                   hadFocus = m_tabs->hasFocus();
+                   hadFocus = isAncestorOf(window()->focusWidget()) || m_tabs->hasFocus();
         showChart(ChartKind(m_tabs->tabData(index).toInt()));
         upToDate(currentTab()); // it was not drawn while hidden
         if (wasEnlarged)

@@ -294,7 +294,7 @@ Figure learningFigure(const PricePair<SeededRuns>& pair, const QStringList& name
         addTarget(figure, *learning->time, pair[1].scenario);
     figure.naming.showsLearning = figure.labelsAtEnds = figure.fixedStyles = true;
     figure.naming.ignored = {"seed"};
-    figure.note = LearningFigureText::tr("Bands: five seeds");
+    figure.note = LearningFigureText::tr("Five simulated seeds, no faults");
     figure.legend = {{LearningFigureText::tr(
         "lines are means and bands are ranges of five seeds, without those that diverged")}};
     setLearningAxes(

@@ -280,8 +280,8 @@ void WorkerPanel::paintRow(QPainter& painter, const Columns& at, const WorkerWai
         return QRectF(
             at.bar.topLeft(), QSizeF(seconds / waits().fullBar * at.bar.width(), at.bar.height()));
     };
-    if (waits().baseline.isEmpty())
-        painter.fillRect(at.bar.toRect(), m_theme.soft(m_theme.track, 0.5));
+    painter.fillRect(
+        QRectF(at.bar.left() - 1, at.row.top(), 1, at.row.height()).toRect(), m_theme.track);
     if (waits().elapsed <= 0)
         return;
     const QRectF own = barOf(row.seconds), baseline = barOf(row.baselineSeconds);
@@ -321,8 +321,9 @@ void WorkerPanel::paintKey(QPainter& painter, const Columns& at) const {
                                 .baselineSeconds));
     painter.setPen(m_theme.secondary);
     if (drawFirstFitting(painter, free.adjusted(1.6 * at.em, 0, 0, 0),
-            {tr("%1, simulated: %2").arg(name, longest),
-                QStringLiteral("%1: %2").arg(name, longest), name, tr("baseline")})
+            {tr("%1, simulated for the same samples: %2").arg(name, longest),
+                tr("%1, same samples: %2").arg(name, longest), tr("%1, same samples").arg(name),
+                name, tr("baseline")})
         > 0)
         paintBaselineOutline(
             painter, {free.left(), at.bar.top(), 1.25 * at.em, at.bar.height()}, m_theme);

@@ -36,6 +36,7 @@ QWidget#topBar { background: @window; }
 ringside--RunPage, ringside--RunPage QWidget#ground { background: @panel; }
 QWidget#bottomBar { background: @panel; border-top: 1px solid @border; }
 QFrame#panel { background: @panel; border: 1px solid @panel; border-radius: 6px; }
+ringside--StageView QFrame#panel { border-color: @faint; }
 QFrame#rail { background: @panel; border-right: 1px solid @border; }
 QFrame#drawer { background: @panel; border-left: 2px solid @faint; }
 QSplitter::handle { background: transparent; }

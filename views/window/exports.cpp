@@ -103,9 +103,8 @@ void Exports::collectCharts() {
     m_hasNewData = false;
     const Tab tab = m_bench.tabs->current();
     for (const ChartInfo& info : tab == Tab::Run ? allCharts() : std::span<const ChartInfo>())
-        if (const ChartPanel* panel = m_charts->panel(info.kind))
-            m_offered.insert(panel->isAncestorOf(m_bench.window->focusWidget()) ? m_offered.begin()
-                                                                                : m_offered.end(),
+        if (m_charts->panel(info.kind))
+            m_offered.insert(info.kind == m_charts->current() ? m_offered.begin() : m_offered.end(),
                 runChart(info.kind, m_charts->upToDate(info.kind).whole()));
     if (const auto own = m_bench.figureProviders.find(tab); own != m_bench.figureProviders.end())
         for (const Figure& figure : own->second()) {

@@ -163,7 +163,7 @@ void OrderMenus::give(const QJsonObject& order) {
     noteRequest(order);
     m_pending.push_back(order);
     sendPending();
-    if (!session.paused())
+    if (!session.paused() || m_bench.player->isPlaying())
         return;
     m_bench.say({tr("The command takes effect when the run resumes.")});
     connect(m_bench.player, &LensPlayer::playingChanged, m_bench.notice,
