@@ -2156,6 +2156,10 @@
         <source>%L1 gradients = %L2 on time + %L3 late + %L4 pending + %L5 dropped</source>
         <translation>%L1 Gradienten = %L2 rechtzeitig + %L3 spät + %L4 ausstehend + %L5 verworfen</translation>
     </message>
+    <message>
+        <source>fresh and stale</source>
+        <translation>frisch und veraltet</translation>
+    </message>
 </context>
 <context>
     <name>DriftFigure</name>

@@ -93,9 +93,10 @@ private:
             + std::min(1.0, (moment - last.end).seconds() / (last.end - last.begin).seconds());
     }
 
-    /// An epoch of a fixed number of steps lacks the samples of dead workers.
+    /// An epoch of a fixed number of steps lacks the samples of dead workers. Eager-SGD counts
+    /// samples, or else rounds, as its headline does.
     double epochsLost(Time moment) const {
-        if (hasSampleEpochs(m_store.scenario())
+        if (isEager(m_store.scenario().architecture.kind)
             || updatesOnArrival(m_store.scenario().architecture.kind))
             return 0;
         const PhaseList& phases = m_store.phases();

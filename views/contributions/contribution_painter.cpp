@@ -107,6 +107,7 @@ void ContributionPainter::paintKey(QPainter& painter) const {
             const bool isDead = !m_rows.absences().empty() && m_rows.isDead(worker, round);
             has.stale = has.stale || cell.what == ContributionCell::What::Late;
             has.skipped = has.skipped || (!isDead && cell.what == ContributionCell::What::Nothing);
+            has.both = has.both || (cell.symbol() == Contribution::Fresh && cell.age > 0);
             has.dropped = has.dropped || cell.overwritten > 0;
             has.lost = has.lost || cell.lost;
             has.dead = has.dead || isDead;
@@ -156,6 +157,8 @@ bool ContributionPainter::paintLegend(QPainter* painter, const Occurring& has, b
     addContribution({.what = What::OnTime}, m_fresh, 1);
     if (has.stale)
         addContribution({.what = What::Late, .age = 1}, m_theme.text, 0.5);
+    if (has.both && showsCircles())
+        addCell({.what = What::OnTime, .age = 1}, ContributionText::tr("fresh and stale"));
     if (has.skipped)
         addContribution({.what = What::Nothing}, m_theme.text, 0);
     if (has.dropped)

@@ -53,7 +53,7 @@ private:
     /// whether all fit.
     struct Occurring {
         bool stale = false, skipped = false, dropped = false, lost = false, full = false,
-             dead = false;
+             dead = false, both = false;
     };
     bool paintLegend(QPainter* painter, const Occurring&, bool brief) const;
     /// The factor by which the worker is slow in the rounds on screen; 0 if it is no straggler.

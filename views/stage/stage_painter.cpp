@@ -178,12 +178,13 @@ void StagePainter::paintCentre(QPainter& painter, const StageFrame& frame, bool 
             painter.setFont(m_frame.sized(factor * size, bold));
             if (paintFitted(painter, box.adjusted(margin, 0, -margin, 0), Qt::AlignHCenter, text)
                 > 0)
-                return;
+                return true;
         }
+        return text.isEmpty();
     };
     painter.setPen(m_style.theme.text);
-    write(line, figure, 20, true);
-    write(line.adjusted(0, 30 * k, 0, 17 * k), caption, 15, false);
+    if (write(line, figure, 20, true))
+        write(line.adjusted(0, 30 * k, 0, 17 * k), caption, 15, false);
 }
 
 void StagePainter::paintSumScale(QPainter& painter) const {
