@@ -11805,10 +11805,6 @@
         <translation>Summe über 1 bis %1 Worker</translation>
     </message>
     <message>
-        <source>waited so far</source>
-        <translation>bisher gewartet</translation>
-    </message>
-    <message>
         <source>into the server, per step</source>
         <translation>zum Server, pro Schritt</translation>
     </message>
@@ -12091,6 +12087,10 @@
     <message>
         <source>summing contributions (%1)</source>
         <translation>Summe der Beiträge (%1)</translation>
+    </message>
+    <message>
+        <source>waited in this step</source>
+        <translation>im Schritt gewartet</translation>
     </message>
 </context>
 <context>
@@ -21306,6 +21306,10 @@ bei %2</translation>
     <message>
         <source>%1, same samples</source>
         <translation>%1, dieselben Beispiele</translation>
+    </message>
+    <message>
+        <source>Waited after the change</source>
+        <translation>Gewartet seit Änderung</translation>
     </message>
 </context>
 <context>

@@ -177,11 +177,11 @@ QStringList WorkerPanel::waitHeadings() const {
     if (waits().elapsed <= 0)
         return {tr("Waiting per worker"), tr("Waited")};
     const QString elapsed = waitText(waits().elapsed);
-    QStringList texts{
-        tr("Waited in %1 of training").arg(elapsed), tr("Waited in %1").arg(elapsed), tr("Waited")};
     if (waits().followsChange)
-        texts.prepend(tr("Waited in %1 after the change").arg(elapsed));
-    return texts;
+        return {tr("Waited in %1 after the change").arg(elapsed), tr("Waited after the change"),
+            tr("Waited")};
+    return {
+        tr("Waited in %1 of training").arg(elapsed), tr("Waited in %1").arg(elapsed), tr("Waited")};
 }
 
 QString WorkerPanel::description() const {

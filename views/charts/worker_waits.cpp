@@ -96,8 +96,9 @@ void WorkerWaits::readRun() {
         m_values.fullBar = std::max({m_values.fullBar, worker.seconds, worker.baselineSeconds});
     }
     // The end of a live phase is unknown, so its bars approach the full width without reaching it.
+    // They do not jump when a long phase ends.
     constexpr double stepsAtHalfWidth = 50;
-    if (!store.end() && !phase.isDisrupted() && steps > 0)
+    if ((!store.end() || steps >= stepsAtHalfWidth) && !phase.isDisrupted() && steps > 0)
         m_values.fullBar *= 1 + stepsAtHalfWidth / steps;
 }
 

@@ -94,9 +94,8 @@ private slots:
     }
 
     void aDeadWorkersSamplesDoNotCount() {
-        const Figure figure
-            = progress({"architecture.kind=eager-solo", "epochs=2", "on_death=continue",
-                R"(faults=[{"at":{"step":50},"node":"worker-1","action":"kill"}])"});
+        const Figure figure = progress({"architecture.kind=gossip", "epochs=2", "on_death=continue",
+            R"(faults=[{"at":{"step":50},"node":"worker-1","action":"kill"}])"});
         QVERIFY(std::abs(figure.series.at(1).points.back().y() - 1.75) < 0.02);
     }
 

@@ -57,7 +57,7 @@ std::array<QString, 2> treeHeadings() {
 }
 
 QString waitedCaption() {
-    return StageText::tr("waited so far");
+    return StageText::tr("waited in this step");
 }
 
 QString badgeText(const NodeFrame& node) {

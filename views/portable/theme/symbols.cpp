@@ -191,7 +191,7 @@ Symbol contributionSymbol(Contribution contribution, int staleness) {
     case Contribution::Fresh:
         return {{{sumInk(5, 8), {circlePolygon(label.isEmpty() ? 0.25 : 0.5)}}}, 1, label};
     case Contribution::Stale:
-        return {{{Ink::Text, {circlePolygon(0.5)}}}, 1, label, Ink::Panel};
+        return {{{Ink::Secondary, {circlePolygon(0.48)}}}, 1, label, Ink::Panel};
     case Contribution::Skipped:
         return {{{Ink::Straggler, {starPolygon(4, 0.42, 0.15, 0.125)}}}};
     case Contribution::Pending:
