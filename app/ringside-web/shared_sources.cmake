@@ -1,14 +1,14 @@
 # The sources that the desktop and the browser share. They may use only the part of Qt that qt/ provides.
 
 # shared_module(FOLDER [EXCEPT NAME...]) takes a whole module, so that new files need no entry here.
-foreach(module catalog collectives nn node scenario sim strategies theory trace)
+foreach(module answer catalog collectives nn node scenario setup sim strategies theory trace words)
   shared_module(engine/${module})
 endforeach()
 shared_module(engine/prediction EXCEPT calibration_cache)
 shared_module(engine/results EXCEPT data_check host)
 shared_module(engine/simulated EXCEPT played_speed)
 shared_module(engine/lesson EXCEPT grade_texts grading hand_in lesson_check scene)
-foreach(folder charts lesson moment scenario scene stage theme whatif words)
+foreach(folder lesson moment scene stage theme whatif)
   shared_module(views/portable/${folder})
 endforeach()
 shared_module(views/portable/figure EXCEPT figure_axis) # the page's script formats the axis labels

@@ -8,7 +8,7 @@
 namespace ringside {
 
 /// Numbers with units for people, in English and plain characters. The window puts them into the
-/// reader's language (views/portable/words/number_text.h).
+/// reader's language (engine/words/number_text.h).
 
 /// "1.25 ms", "100 Mbit/s": three digits at most, without zeros at the end, in the unit that leaves
 /// one to three of them before the point. Of what has no unit, the number alone.

@@ -27,8 +27,9 @@ QStringList qtSubsetHeaders() {
 }
 
 bool isCompiledForPlayground(const QString& path) {
-    return (path.startsWith("views/portable/") || path.startsWith("views/playground/"))
-        && path != "views/portable/page/page_packing.cpp"
+    static const QRegularExpression shared(
+        "^(views/(portable|playground)|engine/(answer|setup|words))/");
+    return path.contains(shared) && path != "views/portable/page/page_packing.cpp"
         && path != "views/portable/figure/figure_axis.cpp";
 }
 
@@ -36,7 +37,8 @@ Rules projectRules() {
     Rules rules{{},
         {{"Q",
              {"engine/prediction", "engine/hosts", "engine/record", "engine/results",
-                 "engine/library", "engine/lesson", "views", "app"}},
+                 "engine/library", "engine/lesson", "engine/answer", "engine/setup", "engine/words",
+                 "views", "app"}},
             {"zmq", {"engine/hosts", "engine/process"}}, {"Eigen/", {"engine/nn"}},
             {"sqlite3", {"engine/record", "engine/library", "engine/fork"}},
             {"zlib", {"engine/data", "engine/import"}}, {"utf8proc", {"engine/base"}},
@@ -46,7 +48,8 @@ Rules projectRules() {
                     "engine/results", "engine/library", "engine/compare", "engine/export",
                     "engine/run", "engine/hosts", "engine/explain", "engine/sweep", "engine/lesson",
                     "engine/table", "engine/data", "engine/import", "engine/python",
-                    "engine/script", "engine/assignment", "engine/submissions", "views", "app"}},
+                    "engine/script", "engine/assignment", "engine/submissions", "engine/setup",
+                    "engine/words", "views", "app"}},
             {"CLI/", {"app"}}},
         qtSubsetHeaders()};
     const QRegularExpression depends(R"(ringside_depends\(([^)]*)\))");

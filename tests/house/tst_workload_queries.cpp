@@ -16,7 +16,8 @@ private slots:
         const QRegularExpression field(
             R"(\bscriptOf\(|model\.transformer|data\.samples|\.python\b)");
         QStringList found;
-        for (const SourceFile& file : sourceFiles({"views", "app"}, {".h", ".cpp"}))
+        for (const SourceFile& file : sourceFiles(
+                 {"views", "app", "engine/answer", "engine/setup", "engine/words"}, {".h", ".cpp"}))
             if (withoutCommentsAndLiterals(file.text).contains(field))
                 found << QFileInfo(file.path).baseName();
         found.sort();

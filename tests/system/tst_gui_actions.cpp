@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // After any sequence of actions, the GUI describes the step on screen as its run file has it.
+#include "engine/answer/simulated_result.h"
 #include "engine/export/csv_cells.h"
 #include "engine/scenario/cluster/random_timing.h"
 #include "engine/scenario/schema/scenario_json.h"
@@ -11,7 +12,6 @@
 #include "views/export/export_dialog.h"
 #include "views/figure/chart_panel.h"
 #include "views/figure/figure_caption.h"
-#include "views/portable/charts/simulated_result.h"
 #include "views/scenario/background_estimates.h"
 #include "views/setup/setup_bar.h"
 #include "views/window/exports.h"

@@ -2,13 +2,13 @@
 // The same variants give the same numbers in Compare, What if, `sweep`, `predict` and the
 // playground.
 #include "engine/scenario/schema/scenario_json.h"
+#include "engine/words/number_text.h"
 #include "tests/support/paths.h"
 #include "tests/system/command_line.h"
 #include "views/compare/compare_page.h"
 #include "views/compare/compare_toolbar.h"
 #include "views/playground/playground.h"
 #include "views/portable/whatif/curves.h"
-#include "views/portable/words/number_text.h"
 #include "views/scenario/background_estimates.h"
 #include "views/session/measurements.h"
 #include "views/session/session.h"

@@ -2,6 +2,8 @@
 // A quantity that several outputs show has the same value in all of them, for every architecture.
 #include "engine/catalog/catalog.h"
 #include "engine/explain/residuals.h"
+#include "engine/words/catalog_words.h"
+#include "engine/words/number_text.h"
 #include "tests/support/tier.h"
 #include "tests/system/command_line.h"
 #include "views/charts/curve_runs.h"
@@ -9,8 +11,6 @@
 #include "views/charts/run_figures.h"
 #include "views/explain/residual_figure.h"
 #include "views/portable/page/page_data.h"
-#include "views/portable/words/catalog_words.h"
-#include "views/portable/words/number_text.h"
 #include "views/scenario/background_estimates.h"
 #include "views/session/measurements.h"
 #include "views/setup/prediction_box.h"

@@ -5,8 +5,8 @@
 #include "engine/advice/conclusion.h"
 #include "engine/scenario/transformer/transformer_memory.h"
 #include "engine/scenario/workload.h"
+#include "engine/words/verdict_words.h"
 #include "views/advice/remedy_row.h"
-#include "views/portable/words/verdict_words.h"
 #include "views/widgets/plain_label.h"
 
 #include <QBoxLayout>

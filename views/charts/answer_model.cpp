@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/charts/answer_model.h"
 
-#include "views/portable/charts/simulated_result.h"
-#include "views/portable/whatif/adjusted_setup.h"
+#include "engine/answer/simulated_result.h"
+#include "engine/setup/adjusted_setup.h"
 #include "views/scenario/background_estimates.h"
 #include "views/session/short_simulation.h"
 

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/words/catalog_words.h"
+#include "engine/words/number_text.h"
 #include "views/charts/chart_run.h"
 #include "views/charts/run_figures.h"
 #include "views/portable/moment/run_store.h"
 #include "views/portable/moment/stage_words.h"
-#include "views/portable/words/catalog_words.h"
-#include "views/portable/words/number_text.h"
 
 #include <QCoreApplication>
 

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/record/epoch_index.h"
+#include "engine/setup/result_names.h"
+#include "engine/words/change_words.h"
 #include "views/charts/run_figures.h"
-#include "views/portable/moment/change_words.h"
 #include "views/portable/moment/run_store.h"
-#include "views/portable/scenario/result_names.h"
 
 #include <algorithm>
 #include <set>

@@ -1,15 +1,15 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/charts/chart_run.h"
 
+#include "engine/answer/baseline_curve.h"
 #include "engine/scenario/whole_epoch.h"
+#include "engine/words/number_text.h"
 #include "views/charts/run_figures.h"
 #include "views/figure/figure_chart.h"
 #include "views/figure/figure_fit.h"
 #include "views/figure/figure_markers.h"
-#include "views/portable/charts/baseline_curve.h"
 #include "views/portable/moment/run_store.h"
 #include "views/portable/moment/stage_words.h"
-#include "views/portable/words/number_text.h"
 
 #include <QCoreApplication>
 

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The options in the menus of charts: seconds or epochs, samples or steps, and the curves.
+#include "engine/words/catalog_words.h"
 #include "views/charts/chart_column.h"
 #include "views/charts/run_figures.h"
 #include "views/figure/chart_panel.h"
-#include "views/portable/words/catalog_words.h"
 #include "views/scenario/architecture_box.h"
 #include "views/session/session.h"
 

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/charts/curve_selection.h"
 
+#include "engine/answer/baseline_curve.h"
 #include "engine/scenario/workload.h"
-#include "views/portable/charts/baseline_curve.h"
-#include "views/portable/scenario/architecture_options.h"
+#include "engine/setup/architecture_options.h"
 #include "views/session/measurements.h"
 
 #include <ranges>

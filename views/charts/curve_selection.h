@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/answer/baseline.h"
 #include "views/charts/epoch_curves.h"
-#include "views/portable/charts/baseline.h"
 
 namespace ringside {
 

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/trace/drift.h"
+#include "engine/words/change_words.h"
 #include "views/charts/run_figures.h"
 #include "views/figure/log_axis.h"
-#include "views/portable/moment/change_words.h"
 #include "views/portable/moment/run_store.h"
 #include "views/portable/moment/stage_words.h"
 

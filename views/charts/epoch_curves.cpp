@@ -1,14 +1,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/charts/epoch_curves.h"
 
+#include "engine/answer/baseline.h"
+#include "engine/answer/baseline_curve.h"
 #include "engine/prediction/epoch_estimate.h"
 #include "engine/scenario/architectures.h"
-#include "views/portable/charts/baseline.h"
-#include "views/portable/charts/baseline_curve.h"
-#include "views/portable/scenario/architecture_options.h"
-#include "views/portable/scenario/result_names.h"
-#include "views/portable/words/catalog_words.h"
-#include "views/portable/words/number_text.h"
+#include "engine/setup/architecture_options.h"
+#include "engine/setup/result_names.h"
+#include "engine/words/catalog_words.h"
+#include "engine/words/number_text.h"
 #include "views/session/measurements.h"
 
 #include <algorithm>

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/charts/evaluation_store.h"
 
+#include "engine/answer/price.h"
 #include "engine/node/node.h"
 #include "engine/results/training_target.h"
 #include "engine/scenario/equivalence.h"
 #include "engine/scenario/schema/scenario_json.h"
 #include "engine/simulated/simulate.h"
-#include "views/portable/charts/price.h"
 
 #include <QCoreApplication>
 #include <QCryptographicHash>

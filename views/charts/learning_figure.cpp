@@ -3,13 +3,13 @@
 #include "engine/prediction/epoch_estimate.h"
 #include "engine/record/epoch_index.h"
 #include "engine/scenario/workload.h"
+#include "engine/words/catalog_words.h"
+#include "engine/words/number_text.h"
 #include "views/charts/run_figures.h"
 #include "views/figure/figure_fit.h"
 #include "views/figure/figure_markers.h"
 #include "views/figure/log_axis.h"
 #include "views/portable/moment/run_store.h"
-#include "views/portable/words/catalog_words.h"
-#include "views/portable/words/number_text.h"
 #include "views/session/measurements.h"
 
 #include <QCoreApplication>

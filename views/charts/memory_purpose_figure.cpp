@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/charts/memory_purpose_figure.h"
 
+#include "engine/answer/what_if_result.h"
 #include "engine/scenario/adaptation/worker_count.h"
 #include "engine/scenario/architectures.h"
 #include "engine/scenario/partition/memory_footprint.h"
@@ -8,14 +9,13 @@
 #include "engine/scenario/transformer/transformer.h"
 #include "engine/scenario/transformer/transformer_memory.h"
 #include "engine/scenario/workload.h"
+#include "engine/setup/layout_table.h"
+#include "engine/setup/workload_view.h"
+#include "engine/words/catalog_words.h"
+#include "engine/words/number_text.h"
 #include "views/charts/run_figures.h"
 #include "views/portable/moment/run_store.h"
 #include "views/portable/moment/stage_words.h"
-#include "views/portable/scenario/layout_table.h"
-#include "views/portable/scenario/workload_view.h"
-#include "views/portable/whatif/what_if_result.h"
-#include "views/portable/words/catalog_words.h"
-#include "views/portable/words/number_text.h"
 
 #include <QCoreApplication>
 

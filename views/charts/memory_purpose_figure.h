@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/answer/price.h"
 #include "views/figure/figure.h"
-#include "views/portable/charts/price.h"
 
 #include <span>
 

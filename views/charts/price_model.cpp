@@ -5,8 +5,8 @@
 #include "engine/base/side_by_side.h"
 #include "engine/scenario/workload.h"
 #include "engine/simulated/simulate.h"
+#include "engine/words/number_text.h"
 #include "views/charts/evaluation_store.h"
-#include "views/portable/words/number_text.h"
 
 #include <cmath>
 

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "views/portable/charts/price.h"
-#include "views/portable/charts/setup_answer.h"
+#include "engine/answer/price.h"
+#include "engine/answer/setup_answer.h"
 #include "views/widgets/latest_job.h"
 
 namespace ringside {

@@ -1,16 +1,16 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/charts/progress_figure.h"
 
+#include "engine/answer/simulated_result.h"
 #include "engine/scenario/equivalence.h"
 #include "engine/scenario/whole_epoch.h"
 #include "engine/scenario/workload.h"
+#include "engine/setup/result_names.h"
+#include "engine/words/catalog_words.h"
+#include "engine/words/number_text.h"
 #include "views/charts/live_epoch.h"
 #include "views/charts/run_figures.h"
 #include "views/charts/run_results.h"
-#include "views/portable/charts/simulated_result.h"
-#include "views/portable/scenario/result_names.h"
-#include "views/portable/words/catalog_words.h"
-#include "views/portable/words/number_text.h"
 
 #include <QCoreApplication>
 

@@ -1,17 +1,17 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/answer/baseline_curve.h"
+#include "engine/answer/price.h"
 #include "engine/record/step_window.h"
 #include "engine/scenario/run_kind.h"
+#include "engine/setup/result_names.h"
 #include "engine/trace/events.h"
 #include "views/charts/chart_run.h"
 #include "views/charts/epoch_curves.h"
 #include "views/charts/live_epoch.h"
 #include "views/charts/run_tally.h"
 #include "views/figure/figure.h"
-#include "views/portable/charts/baseline_curve.h"
-#include "views/portable/charts/price.h"
-#include "views/portable/scenario/result_names.h"
 
 #include <optional>
 #include <span>

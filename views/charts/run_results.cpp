@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/charts/run_results.h"
 
+#include "engine/answer/simulated_result.h"
 #include "engine/scenario/sample_count.h"
 #include "engine/scenario/workload.h"
+#include "engine/words/number_text.h"
 #include "views/charts/chart_catalog.h"
 #include "views/charts/live_epoch.h"
-#include "views/portable/charts/simulated_result.h"
-#include "views/portable/words/number_text.h"
 #include "views/scenario/background_estimates.h"
 #include "views/session/measurements.h"
 #include "views/session/session.h"

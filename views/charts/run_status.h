@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/answer/setup_answer.h"
 #include "engine/scenario/run_kind.h"
-#include "views/portable/charts/setup_answer.h"
 
 namespace ringside {
 

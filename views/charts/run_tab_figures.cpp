@@ -1,14 +1,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/charts/run_tab_figures.h"
 
+#include "engine/setup/architecture_options.h"
+#include "engine/words/catalog_words.h"
+#include "engine/words/number_text.h"
 #include "views/charts/live_epoch.h"
 #include "views/charts/memory_purpose_figure.h"
 #include "views/charts/price_chart.h"
 #include "views/charts/run_results.h"
 #include "views/figure/log_axis.h"
-#include "views/portable/scenario/architecture_options.h"
-#include "views/portable/words/catalog_words.h"
-#include "views/portable/words/number_text.h"
 
 #include <QCoreApplication>
 

@@ -2,12 +2,12 @@
 #include "views/charts/settings_caption.h"
 
 #include "engine/record/rows.h"
+#include "engine/setup/result_names.h"
 #include "engine/trace/events.h"
 #include "engine/trace/phases.h"
+#include "engine/words/number_text.h"
 #include "views/portable/moment/run_store.h"
 #include "views/portable/moment/stage_words.h"
-#include "views/portable/scenario/result_names.h"
-#include "views/portable/words/number_text.h"
 
 #include <QCoreApplication>
 

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/scenario/architectures.h"
+#include "engine/words/number_text.h"
 #include "views/charts/run_figures.h"
 #include "views/figure/figure.h"
 #include "views/portable/moment/run_store.h"
-#include "views/portable/words/number_text.h"
 #include "views/session/run_totals.h"
 
 #include <QCoreApplication>

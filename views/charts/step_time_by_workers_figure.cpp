@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/scenario/transformer/transformer_memory.h"
+#include "engine/words/catalog_words.h"
 #include "views/charts/run_figures.h"
 #include "views/figure/figure_fit.h"
 #include "views/figure/figure_markers.h"
-#include "views/portable/words/catalog_words.h"
 #include "views/scenario/forecast.h"
 
 #include <QCoreApplication>

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/record/throughput.h"
+#include "engine/words/catalog_words.h"
 #include "views/charts/run_figures.h"
 #include "views/portable/moment/run_store.h"
-#include "views/portable/words/catalog_words.h"
 
 #include <QCoreApplication>
 #include <QLocale>

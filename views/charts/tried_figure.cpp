@@ -1,16 +1,16 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/charts/tried_figure.h"
 
+#include "engine/answer/setup_answer.h"
 #include "engine/scenario/architectures.h"
 #include "engine/scenario/transformer/transformer_memory.h"
 #include "engine/scenario/workload.h"
+#include "engine/setup/result_names.h"
+#include "engine/words/catalog_words.h"
+#include "engine/words/number_text.h"
 #include "views/figure/figure_caption.h"
-#include "views/portable/charts/setup_answer.h"
 #include "views/portable/moment/stage_words.h"
-#include "views/portable/scenario/result_names.h"
 #include "views/portable/theme/theme.h"
-#include "views/portable/words/catalog_words.h"
-#include "views/portable/words/number_text.h"
 #include "views/theme/fill_painter.h"
 
 #include <QCoreApplication>

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/setup/result_names.h"
 #include "views/charts/tried_log.h"
 #include "views/figure/figure.h"
 #include "views/figure/figure_picture.h"
-#include "views/portable/scenario/result_names.h"
 
 #include <cstddef>
 #include <optional>

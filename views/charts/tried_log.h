@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/answer/baseline.h"
 #include "engine/prediction/epoch_estimate.h"
 #include "engine/scenario/run_kind.h"
 #include "engine/trace/phases.h"
-#include "views/portable/charts/baseline.h"
 
 #include <QString>
 

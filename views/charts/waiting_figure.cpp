@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/words/number_text.h"
 #include "views/charts/run_figures.h"
-#include "views/portable/charts/node_times.h"
 #include "views/portable/moment/run_store.h"
 #include "views/portable/moment/stage_words.h"
 #include "views/portable/moment/stall.h"
-#include "views/portable/words/number_text.h"
+#include "views/portable/page/node_times.h"
 
 #include <QCoreApplication>
 

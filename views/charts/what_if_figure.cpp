@@ -1,18 +1,18 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/charts/what_if_figure.h"
 
+#include "engine/answer/baseline_curve.h"
 #include "engine/scenario/cluster/random_timing.h"
 #include "engine/scenario/schema/scenario_json.h"
 #include "engine/scenario/transformer/transformer_memory.h"
 #include "engine/scenario/workload.h"
+#include "engine/setup/architecture_options.h"
+#include "engine/setup/source_text.h"
+#include "engine/words/catalog_words.h"
+#include "engine/words/number_text.h"
 #include "views/charts/run_figures.h"
-#include "views/portable/charts/baseline_curve.h"
-#include "views/portable/scenario/architecture_options.h"
-#include "views/portable/scenario/source_text.h"
 #include "views/portable/whatif/conclusion_text.h"
 #include "views/portable/whatif/curve_axes.h"
-#include "views/portable/words/catalog_words.h"
-#include "views/portable/words/number_text.h"
 
 #include <QCoreApplication>
 

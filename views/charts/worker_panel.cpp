@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/charts/worker_panel.h"
 
+#include "engine/words/number_text.h"
 #include "views/charts/run_results.h"
 #include "views/playback/lens_player.h"
 #include "views/playback/run_navigator.h"
 #include "views/portable/moment/stage_words.h"
-#include "views/portable/words/number_text.h"
 #include "views/session/session.h"
 #include "views/theme/fill_painter.h"
 #include "views/theme/straggler_mark.h"

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/charts/worker_waits.h"
 
+#include "engine/answer/simulated_result.h"
 #include "engine/prediction/estimator.h"
 #include "engine/simulated/simulate.h"
 #include "views/charts/run_figures.h"
 #include "views/charts/run_results.h"
-#include "views/portable/charts/simulated_result.h"
 #include "views/portable/moment/stage_words.h"
 #include "views/session/session.h"
 

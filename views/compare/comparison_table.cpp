@@ -1,17 +1,17 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/compare/comparison_table.h"
 
+#include "engine/answer/simulated_result.h"
 #include "engine/base/export_file.h"
 #include "engine/scenario/code/script_trace.h"
 #include "engine/scenario/sample_count.h"
 #include "engine/scenario/schema/json_text.h"
 #include "engine/scenario/workload.h"
+#include "engine/setup/source_text.h"
+#include "engine/words/catalog_words.h"
+#include "engine/words/number_text.h"
+#include "engine/words/verdict_words.h"
 #include "views/compare/comparison_words.h"
-#include "views/portable/charts/simulated_result.h"
-#include "views/portable/scenario/source_text.h"
-#include "views/portable/words/catalog_words.h"
-#include "views/portable/words/number_text.h"
-#include "views/portable/words/verdict_words.h"
 #include "views/scenario/forecast.h"
 
 #include <QLocale>

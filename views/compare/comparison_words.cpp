@@ -4,13 +4,13 @@
 #include "engine/base/chance.h"
 #include "engine/scenario/equivalence.h"
 #include "engine/scenario/test_samples.h"
+#include "engine/setup/scenario_field.h"
+#include "engine/setup/setting_text.h"
+#include "engine/words/catalog_words.h"
+#include "engine/words/number_text.h"
 #include "views/charts/chart_run.h"
 #include "views/library/library_words.h"
 #include "views/portable/moment/stage_words.h"
-#include "views/portable/scenario/scenario_field.h"
-#include "views/portable/scenario/setting_text.h"
-#include "views/portable/words/catalog_words.h"
-#include "views/portable/words/number_text.h"
 
 #include <QCoreApplication>
 #include <QLocale>

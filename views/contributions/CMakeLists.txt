@@ -1,3 +1,3 @@
-ringside_depends(engine/theory engine/trace views/playback views/portable views/session views/theme views/widgets
-  views/words)
+ringside_depends(engine/theory engine/trace engine/words views/playback views/portable views/session views/theme
+  views/widgets views/words)
 ringside_room(LINK Qt6::Widgets)

@@ -2,8 +2,8 @@
 #include "views/contributions/contribution_words.h"
 
 #include "engine/theory/convergence.h"
+#include "engine/words/number_text.h"
 #include "views/portable/moment/stage_words.h"
-#include "views/portable/words/number_text.h"
 
 #include <QLocale>
 

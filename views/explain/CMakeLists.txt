@@ -1,3 +1,3 @@
-ringside_depends(engine/catalog engine/explain engine/prediction engine/scenario views/figure views/portable
-  views/scenario views/session views/widgets)
+ringside_depends(engine/catalog engine/explain engine/prediction engine/scenario engine/words views/figure
+  views/portable views/scenario views/session views/widgets)
 ringside_room(LINK Qt6::Widgets)

@@ -3,8 +3,8 @@
 
 #include "engine/catalog/catalog.h"
 #include "engine/scenario/workload.h"
-#include "views/portable/words/catalog_words.h"
-#include "views/portable/words/number_text.h"
+#include "engine/words/catalog_words.h"
+#include "engine/words/number_text.h"
 #include "views/scenario/forecast.h"
 
 #include <QCoreApplication>

@@ -3,10 +3,10 @@
 
 #include "engine/catalog/catalog.h"
 #include "engine/scenario/schema/scenario_json.h"
+#include "engine/words/catalog_words.h"
 #include "views/explain/calibration_list.h"
 #include "views/explain/residual_figure.h"
 #include "views/figure/chart_panel.h"
-#include "views/portable/words/catalog_words.h"
 #include "views/session/measurements.h"
 #include "views/widgets/background.h"
 #include "views/widgets/plain_texts.h"

@@ -4,7 +4,7 @@
 #include "engine/scenario/equivalence.h"
 #include "engine/scenario/transformer/transformer_memory.h"
 #include "engine/scenario/workload.h"
-#include "views/portable/words/number_text.h"
+#include "engine/words/number_text.h"
 #include "views/theme/fill_painter.h"
 #include "views/widgets/screen_reader.h"
 

@@ -6,9 +6,9 @@
 #include "engine/scenario/equivalence.h"
 #include "engine/scenario/sample_count.h"
 #include "engine/scenario/workload.h"
+#include "engine/words/number_text.h"
 #include "views/charts/evaluation_store.h"
 #include "views/charts/price_model.h"
-#include "views/portable/words/number_text.h"
 
 #include <algorithm>
 #include <cmath>

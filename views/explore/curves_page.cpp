@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/explore/curves_page.h"
 
+#include "engine/answer/simulated_result.h"
+#include "engine/words/number_text.h"
 #include "views/advice/advice_panel.h"
 #include "views/charts/chart_run.h"
 #include "views/charts/price_chart.h"
@@ -9,7 +11,6 @@
 #include "views/explore/equation_text.h"
 #include "views/explore/what_if_chart.h"
 #include "views/explore/what_if_model.h"
-#include "views/portable/charts/simulated_result.h"
 #include "views/portable/whatif/conclusion_text.h"
 #include "views/widgets/headline.h"
 #include "views/widgets/plain_label.h"

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/explore/equation_text.h"
 
+#include "engine/answer/what_if_result.h"
 #include "engine/catalog/catalog.h"
 #include "engine/prediction/calculation.h"
 #include "engine/scenario/architectures.h"
@@ -8,12 +9,11 @@
 #include "engine/scenario/transformer/transformer.h"
 #include "engine/scenario/whole_epoch.h"
 #include "engine/scenario/workload.h"
+#include "engine/setup/workload_view.h"
 #include "engine/theory/units.h"
-#include "views/portable/scenario/workload_view.h"
-#include "views/portable/whatif/what_if_result.h"
-#include "views/portable/words/catalog_words.h"
-#include "views/portable/words/number_text.h"
-#include "views/portable/words/verdict_words.h"
+#include "engine/words/catalog_words.h"
+#include "engine/words/number_text.h"
+#include "engine/words/verdict_words.h"
 #include "views/scenario/forecast.h"
 #include "views/session/measurements.h"
 

@@ -3,6 +3,7 @@
 
 #include "engine/scenario/presets/transformer_presets.h"
 #include "engine/scenario/workload.h"
+#include "engine/words/catalog_words.h"
 #include "views/advice/advice_panel.h"
 #include "views/advice/remedy_row.h"
 #include "views/explore/curves_page.h"
@@ -11,7 +12,6 @@
 #include "views/explore/layouts_page.h"
 #include "views/explore/quantity_slider.h"
 #include "views/explore/what_if_chart.h"
-#include "views/portable/words/catalog_words.h"
 #include "views/scenario/forecast.h"
 #include "views/session/short_simulation.h"
 #include "views/widgets/screen_room.h"

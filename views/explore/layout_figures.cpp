@@ -3,9 +3,9 @@
 
 #include "engine/scenario/schema/scenario_json.h"
 #include "engine/scenario/workload.h"
-#include "views/portable/scenario/choices.h"
-#include "views/portable/words/catalog_words.h"
-#include "views/portable/words/number_text.h"
+#include "engine/setup/choices.h"
+#include "engine/words/catalog_words.h"
+#include "engine/words/number_text.h"
 
 #include <QCoreApplication>
 #include <algorithm>

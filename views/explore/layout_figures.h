@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/setup/layout_table.h"
 #include "views/figure/figure.h"
-#include "views/portable/scenario/layout_table.h"
 
 namespace ringside {
 

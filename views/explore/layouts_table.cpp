@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/explore/layouts_table.h"
 
+#include "engine/answer/setup_answer.h"
 #include "engine/scenario/sample_count.h"
 #include "engine/scenario/workload.h"
+#include "engine/words/catalog_words.h"
+#include "engine/words/number_text.h"
 #include "views/explore/layout_figures.h"
 #include "views/figure/figure_bars.h"
-#include "views/portable/charts/setup_answer.h"
-#include "views/portable/words/catalog_words.h"
-#include "views/portable/words/number_text.h"
 #include "views/runs/result_table.h"
 
 #include <QBoxLayout>

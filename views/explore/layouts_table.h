@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "views/portable/scenario/layout_table.h"
+#include "engine/setup/layout_table.h"
 #include "views/portable/theme/theme.h"
 
 #include <QWidget>

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/explore/quantity_slider.h"
+#include "engine/words/number_text.h"
 #include "views/portable/whatif/sliders.h"
 #include "views/widgets/plain_label.h"
 #include "views/widgets/screen_reader.h"

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "views/portable/words/number_text.h"
+#include "engine/words/number_text.h"
 
 #include <QWidget>
 

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/explore/what_if_chart.h"
 
+#include "engine/setup/architecture_options.h"
+#include "engine/words/catalog_words.h"
 #include "views/explore/what_if_model.h"
 #include "views/figure/figure_chart.h"
-#include "views/portable/scenario/architecture_options.h"
-#include "views/portable/words/catalog_words.h"
 #include "views/scenario/architecture_box.h"
 #include "views/widgets/plain_label.h"
 

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/explore/what_if_model.h"
 
+#include "engine/answer/simulated_result.h"
 #include "engine/scenario/equivalence.h"
+#include "engine/setup/choices.h"
 #include "views/charts/curves_job.h"
-#include "views/portable/charts/simulated_result.h"
-#include "views/portable/scenario/choices.h"
 #include "views/scenario/background_estimates.h"
 #include "views/scenario/forecast.h"
 #include "views/session/edit_check.h"

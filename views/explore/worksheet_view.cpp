@@ -3,7 +3,7 @@
 
 #include "engine/advice/layout.h"
 #include "engine/prediction/transformer_worksheet.h"
-#include "views/portable/words/verdict_words.h"
+#include "engine/words/verdict_words.h"
 #include "views/widgets/plain_label.h"
 #include "views/widgets/screen_reader.h"
 

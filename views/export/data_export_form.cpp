@@ -7,9 +7,9 @@
 #include "engine/export/export_rows.h"
 #include "engine/record/record.h"
 #include "engine/scenario/workload.h"
+#include "engine/setup/workload_view.h"
 #include "views/figure/figure_export.h"
 #include "views/figure/figure_table_model.h"
-#include "views/portable/scenario/workload_view.h"
 #include "views/widgets/background.h"
 
 #include <QComboBox>

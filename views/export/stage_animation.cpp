@@ -2,13 +2,13 @@
 #include "views/export/stage_animation.h"
 
 #include "engine/catalog/catalog.h"
+#include "engine/setup/choices.h"
+#include "engine/setup/result_names.h"
+#include "engine/words/catalog_words.h"
+#include "engine/words/number_text.h"
 #include "views/playback/lens_player.h"
 #include "views/portable/moment/stage_words.h"
 #include "views/portable/moment/stops.h"
-#include "views/portable/scenario/choices.h"
-#include "views/portable/scenario/result_names.h"
-#include "views/portable/words/catalog_words.h"
-#include "views/portable/words/number_text.h"
 #include "views/stage/stage_painter.h"
 #include "views/timeline/timeline_picture.h"
 

@@ -2,8 +2,8 @@
 #pragma once
 
 #include "engine/scenario/scenario.h"
+#include "engine/setup/result_names.h"
 #include "views/portable/figure/figure_axis.h"
-#include "views/portable/scenario/result_names.h"
 
 #include <QByteArray>
 #include <QList>

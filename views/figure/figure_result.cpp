@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/figure/figure_result.h"
 
+#include "engine/words/number_text.h"
 #include "views/figure/figure_picture.h"
-#include "views/portable/words/number_text.h"
 
 #include <QCoreApplication>
 #include <QLocale>

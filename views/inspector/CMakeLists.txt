@@ -1,2 +1,2 @@
-ringside_depends(engine/scenario views/playback views/portable views/session views/timeline)
+ringside_depends(engine/scenario engine/words views/playback views/portable views/session views/timeline)
 ringside_room(LINK Qt6::Widgets)

@@ -2,11 +2,11 @@
 #include "views/inspector/inspector_page.h"
 
 #include "engine/scenario/architectures.h"
+#include "engine/words/change_words.h"
+#include "engine/words/number_text.h"
 #include "views/inspector/inspector_rows.h"
-#include "views/portable/moment/change_words.h"
 #include "views/portable/moment/cluster_damage.h"
 #include "views/portable/moment/stage_words.h"
-#include "views/portable/words/number_text.h"
 #include "views/timeline/timeline_words.h"
 #include "views/timeline/wait_finder.h"
 

@@ -2,8 +2,8 @@
 #include "views/lesson/lesson_controller.h"
 
 #include "engine/base/error.h"
+#include "engine/words/fault_text.h"
 #include "views/lesson/lesson_summary.h"
-#include "views/portable/words/fault_text.h"
 #include "views/widgets/background.h"
 
 #include <algorithm>

@@ -2,11 +2,11 @@
 #include "views/lesson/lesson_controls.h"
 
 #include "engine/catalog/catalog.h"
+#include "engine/setup/choices.h"
+#include "engine/setup/scenario_field.h"
+#include "engine/words/catalog_words.h"
+#include "engine/words/setting_label.h"
 #include "views/portable/lesson/compared_runs.h"
-#include "views/portable/scenario/choices.h"
-#include "views/portable/scenario/scenario_field.h"
-#include "views/portable/words/catalog_words.h"
-#include "views/portable/words/setting_label.h"
 #include "views/setup/field_editor.h"
 
 #include <QComboBox>

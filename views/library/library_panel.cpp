@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/library/library_panel.h"
 
+#include "engine/words/number_text.h"
 #include "views/library/library_card.h"
-#include "views/portable/words/number_text.h"
 
 #include <QAction>
 #include <QComboBox>

@@ -2,11 +2,11 @@
 #include "views/library/library_words.h"
 
 #include "engine/catalog/catalog.h"
-#include "views/portable/moment/change_words.h"
-#include "views/portable/scenario/choices.h"
-#include "views/portable/scenario/result_names.h"
-#include "views/portable/words/catalog_words.h"
-#include "views/portable/words/number_text.h"
+#include "engine/setup/choices.h"
+#include "engine/setup/result_names.h"
+#include "engine/words/catalog_words.h"
+#include "engine/words/change_words.h"
+#include "engine/words/number_text.h"
 
 #include <QCoreApplication>
 #include <QDateTime>

@@ -2,8 +2,8 @@
 #include "views/machines/machine_table.h"
 
 #include "engine/scenario/cluster/placement.h"
+#include "engine/words/number_text.h"
 #include "views/portable/moment/stage_words.h"
-#include "views/portable/words/number_text.h"
 
 #include <QHeaderView>
 

@@ -2,7 +2,7 @@
 #include "views/machines/speed_panel.h"
 
 #include "engine/base/error.h"
-#include "views/portable/words/number_text.h"
+#include "engine/words/number_text.h"
 #include "views/widgets/background.h"
 #include "views/widgets/plain_label.h"
 

@@ -3,12 +3,12 @@
 
 #include "engine/record/round_reader.h"
 #include "engine/scenario/cluster/topology.h"
+#include "engine/words/catalog_words.h"
 #include "views/portable/moment/lens_clock.h"
 #include "views/portable/moment/stage_frame.h"
 #include "views/portable/moment/stage_words.h"
 #include "views/portable/page/page_text.h"
 #include "views/portable/stage/stage_layout.h"
-#include "views/portable/words/catalog_words.h"
 
 #include <algorithm>
 #include <set>

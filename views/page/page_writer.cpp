@@ -4,13 +4,13 @@
 #include "engine/base/export_file.h"
 #include "engine/scenario/code/python_code.h"
 #include "engine/scenario/schema/scenario_json.h"
+#include "engine/words/catalog_words.h"
 #include "views/page/page_facts.h"
 #include "views/page/page_form.h"
 #include "views/page/page_still.h"
 #include "views/portable/page/page_data.h"
 #include "views/portable/page/page_packing.h"
 #include "views/portable/page/page_text.h"
-#include "views/portable/words/catalog_words.h"
 
 namespace ringside {
 

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/playback/lens_player.h"
 
+#include "engine/words/number_text.h"
 #include "views/portable/moment/stage_frame.h"
 #include "views/portable/moment/stage_words.h"
 #include "views/portable/moment/stops.h"
-#include "views/portable/words/number_text.h"
 
 #include <algorithm>
 #include <cmath>

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/playback/playback_bar.h"
 
+#include "engine/words/number_text.h"
 #include "views/playback/playback_keys.h"
 #include "views/playback/playback_signs.h"
 #include "views/playback/run_scrubber.h"
-#include "views/portable/words/number_text.h"
 #include "views/widgets/plain_label.h"
 
 #include <QActionGroup>

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/playback/run_scrubber.h"
 
-#include "views/portable/moment/change_words.h"
+#include "engine/words/change_words.h"
+#include "engine/words/number_text.h"
 #include "views/portable/moment/epoch_starts.h"
 #include "views/portable/moment/stage_words.h"
-#include "views/portable/words/number_text.h"
 #include "views/widgets/screen_reader.h"
 
 #include <QFontMetricsF>

@@ -4,6 +4,12 @@
 #include "engine/scenario/schema/json_text.h"
 #include "engine/scenario/schema/scenario_json.h"
 #include "engine/scenario/workload.h"
+#include "engine/setup/choices.h"
+#include "engine/setup/scenario_field.h"
+#include "engine/setup/setup_summary.h"
+#include "engine/setup/slowdown.h"
+#include "engine/words/catalog_words.h"
+#include "engine/words/fault_text.h"
 #include "views/playground/playground_controls.h"
 #include "views/playground/playground_layouts.h"
 #include "views/playground/playground_phrases.h"
@@ -13,12 +19,6 @@
 #include "views/portable/lesson/course.h"
 #include "views/portable/page/page_colors.h"
 #include "views/portable/page/page_symbols.h"
-#include "views/portable/scenario/choices.h"
-#include "views/portable/scenario/scenario_field.h"
-#include "views/portable/scenario/setup_summary.h"
-#include "views/portable/scenario/slowdown.h"
-#include "views/portable/words/catalog_words.h"
-#include "views/portable/words/fault_text.h"
 
 #include <functional>
 #include <new>

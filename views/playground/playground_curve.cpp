@@ -1,22 +1,22 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/playground/playground_curve.h"
 
+#include "engine/answer/baseline_curve.h"
+#include "engine/answer/simulated_result.h"
 #include "engine/base/error.h"
 #include "engine/scenario/cluster/compute_times.h"
 #include "engine/scenario/workload.h"
+#include "engine/setup/architecture_options.h"
+#include "engine/setup/layout_table.h"
+#include "engine/setup/source_text.h"
+#include "engine/words/number_text.h"
 #include "views/playground/playground_layouts.h"
 #include "views/playground/playground_phrases.h"
 #include "views/playground/playground_scenario.h"
 #include "views/playground/plot_scale.h"
-#include "views/portable/charts/baseline_curve.h"
-#include "views/portable/charts/simulated_result.h"
 #include "views/portable/figure/figure_axis.h"
-#include "views/portable/scenario/architecture_options.h"
-#include "views/portable/scenario/layout_table.h"
-#include "views/portable/scenario/source_text.h"
 #include "views/portable/whatif/conclusion_text.h"
 #include "views/portable/whatif/curve_axes.h"
-#include "views/portable/words/number_text.h"
 
 #include <QCoreApplication>
 #include <QLocale>

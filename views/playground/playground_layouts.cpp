@@ -3,8 +3,8 @@
 
 #include "engine/advice/transformer_layouts.h"
 #include "engine/scenario/workload.h"
+#include "engine/setup/layout_table.h"
 #include "views/playground/playground_phrases.h"
-#include "views/portable/scenario/layout_table.h"
 
 #include <nlohmann/json.hpp>
 

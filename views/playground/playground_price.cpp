@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/playground/playground_price.h"
 
+#include "engine/answer/price.h"
 #include "engine/scenario/sample_count.h"
+#include "engine/setup/result_names.h"
+#include "engine/words/number_text.h"
 #include "views/playground/playground_phrases.h"
 #include "views/playground/playground_scenario.h"
 #include "views/playground/plot_scale.h"
-#include "views/portable/charts/price.h"
-#include "views/portable/scenario/result_names.h"
-#include "views/portable/words/number_text.h"
 
 #include <QLocale>
 

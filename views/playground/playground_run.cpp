@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/playground/playground_run.h"
 
+#include "engine/answer/simulated_result.h"
 #include "engine/data/dataset.h"
 #include "engine/export/export_table.h"
 #include "engine/prediction/calculation.h"
@@ -12,15 +13,14 @@
 #include "engine/scenario/schema/scenario_json.h"
 #include "engine/scenario/transformer/transformer_memory.h"
 #include "engine/scenario/workload.h"
+#include "engine/setup/result_names.h"
 #include "engine/simulated/simulate.h"
+#include "engine/words/number_text.h"
+#include "engine/words/verdict_words.h"
 #include "views/playground/playground_phrases.h"
 #include "views/playground/playground_scenario.h"
-#include "views/portable/charts/node_times.h"
-#include "views/portable/charts/simulated_result.h"
+#include "views/portable/page/node_times.h"
 #include "views/portable/page/page_data.h"
-#include "views/portable/scenario/result_names.h"
-#include "views/portable/words/number_text.h"
-#include "views/portable/words/verdict_words.h"
 
 #include <QDir>
 #include <QStringList>

@@ -7,8 +7,8 @@
 #include "engine/scenario/schema/scenario_json.h"
 #include "engine/scenario/workload.h"
 #include "engine/simulated/epoch_time.h"
+#include "engine/words/number_text.h"
 #include "views/playground/playground_phrases.h"
-#include "views/portable/words/number_text.h"
 
 #include <algorithm>
 #include <cmath>

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/answer/baseline.h"
 #include "engine/scenario/adaptation/scenario_request.h"
-#include "views/portable/charts/baseline.h"
 
 #include <nlohmann/json_fwd.hpp>
 #include <string>

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/playground/playground_tried.h"
 
+#include "engine/answer/setup_answer.h"
 #include "engine/scenario/transformer/transformer_memory.h"
+#include "engine/setup/result_names.h"
+#include "engine/words/catalog_words.h"
 #include "views/playground/playground_phrases.h"
 #include "views/playground/playground_scenario.h"
-#include "views/portable/charts/setup_answer.h"
-#include "views/portable/scenario/result_names.h"
-#include "views/portable/words/catalog_words.h"
 
 #include <algorithm>
 

@@ -12,9 +12,9 @@
 #include "engine/scenario/run_name.h"
 #include "engine/scenario/schema/scenario_json.h"
 #include "engine/scenario/transformer/transformer_memory.h"
+#include "engine/setup/choices.h"
+#include "engine/setup/result_names.h"
 #include "views/charts/run_figures.h"
-#include "views/portable/scenario/choices.h"
-#include "views/portable/scenario/result_names.h"
 #include "views/report/report_folder.h"
 #include "views/report/report_page.h"
 

@@ -6,7 +6,7 @@
 #include "engine/results/code_hash.h"
 #include "engine/scenario/code/script_trace.h"
 #include "engine/scenario/schema/scenario_json.h"
-#include "views/portable/moment/change_words.h"
+#include "engine/words/change_words.h"
 #include "views/session/run_process.h"
 #include "views/session/session_files.h"
 #include "views/session/short_simulation.h"

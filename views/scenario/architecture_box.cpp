@@ -2,8 +2,8 @@
 #include "views/scenario/architecture_box.h"
 
 #include "engine/catalog/catalog.h"
-#include "views/portable/scenario/architecture_options.h"
-#include "views/portable/words/catalog_words.h"
+#include "engine/setup/architecture_options.h"
+#include "engine/words/catalog_words.h"
 #include "views/theme/window_style.h"
 
 #include <QListView>

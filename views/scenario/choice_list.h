@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "views/portable/scenario/choices.h"
+#include "engine/setup/choices.h"
 
 #include <QComboBox>
 

@@ -6,7 +6,7 @@
 #include "engine/scenario/scenario.h"
 
 #include "engine/scenario/adaptation/adaptation.h"
-#include "views/portable/scenario/source_text.h"
+#include "engine/setup/source_text.h"
 #include <optional>
 #include <vector>
 

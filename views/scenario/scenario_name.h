@@ -2,8 +2,8 @@
 #pragma once
 
 #include "engine/scenario/scenario.h"
-#include "views/portable/words/catalog_words.h"
-#include "views/portable/words/number_text.h"
+#include "engine/words/catalog_words.h"
+#include "engine/words/number_text.h"
 
 namespace ringside {
 

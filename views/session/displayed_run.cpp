@@ -2,9 +2,9 @@
 #include "views/session/displayed_run.h"
 
 #include "engine/scenario/scenario.h"
+#include "engine/words/catalog_words.h"
 #include "views/portable/moment/round_slice.h"
 #include "views/portable/moment/run_store.h"
-#include "views/portable/words/catalog_words.h"
 #include "views/session/session.h"
 
 #include <cstddef>

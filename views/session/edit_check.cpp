@@ -3,7 +3,7 @@
 
 #include "engine/data/dataset.h"
 #include "engine/scenario/adaptation/scenario_request.h"
-#include "views/portable/words/fault_text.h"
+#include "engine/words/fault_text.h"
 #include "views/session/short_simulation.h"
 
 #include <QCoreApplication>

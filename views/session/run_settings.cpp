@@ -2,8 +2,8 @@
 #include "views/session/run_settings.h"
 
 #include "engine/scenario/schema/scenario_json.h"
+#include "engine/setup/slowdown.h"
 #include "engine/trace/setting_changes.h"
-#include "views/portable/scenario/slowdown.h"
 
 #include <algorithm>
 #include <map>

@@ -2,7 +2,7 @@
 #include "views/session/session.h"
 
 #include "engine/scenario/code/script_trace.h"
-#include "views/portable/moment/change_words.h"
+#include "engine/words/change_words.h"
 #include "views/portable/moment/python_presenter.h"
 #include "views/portable/moment/stall.h"
 #include "views/session/run_settings.h"

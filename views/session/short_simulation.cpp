@@ -9,9 +9,9 @@
 #include "engine/scenario/sample_count.h"
 #include "engine/scenario/worker_limit.h"
 #include "engine/scenario/workload.h"
+#include "engine/setup/adjusted_setup.h"
 #include "engine/simulated/epoch_time.h"
-#include "views/portable/whatif/adjusted_setup.h"
-#include "views/portable/words/number_text.h"
+#include "engine/words/number_text.h"
 
 #include <QCoreApplication>
 #include <QStringList>

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/setup/field_editor.h"
 
-#include "views/portable/scenario/editor_words.h"
-#include "views/portable/words/setting_label.h"
+#include "engine/setup/editor_words.h"
+#include "engine/words/setting_label.h"
 #include "views/setup/number_box.h"
 #include "views/widgets/plain_label.h"
 #include "views/widgets/screen_reader.h"

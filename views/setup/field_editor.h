@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "views/portable/scenario/scenario_field.h"
+#include "engine/setup/scenario_field.h"
 #include "views/session/edit_check.h"
 
 #include <QWidget>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/setup/more_settings.h"
 
-#include "views/portable/words/setting_label.h"
+#include "engine/words/setting_label.h"
 #include "views/setup/field_editor.h"
 
 #include <QLabel>

@@ -2,7 +2,7 @@
 #include "views/setup/number_box.h"
 
 #include "engine/scenario/schema/fault_list.h"
-#include "views/portable/words/fault_text.h"
+#include "engine/words/fault_text.h"
 
 #include <QCoreApplication>
 #include <QLineEdit>

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "engine/scenario/adaptation/scenario_request.h"
-#include "views/portable/scenario/choices.h"
+#include "engine/setup/choices.h"
 #include "views/portable/theme/theme.h"
 
 #include <QWidget>

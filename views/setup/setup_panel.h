@@ -2,7 +2,7 @@
 #pragma once
 
 #include "engine/scenario/scenario.h"
-#include "views/portable/scenario/choices.h"
+#include "engine/setup/choices.h"
 #include "views/session/edit_check.h"
 
 #include <QFrame>

@@ -2,9 +2,9 @@
 #include "views/stage/cluster_controls.h"
 
 #include "engine/base/ids.h"
+#include "engine/setup/slowdown.h"
+#include "engine/words/catalog_words.h"
 #include "views/portable/moment/stage_words.h"
-#include "views/portable/scenario/slowdown.h"
-#include "views/portable/words/catalog_words.h"
 #include "views/session/run_settings.h"
 #include "views/session/short_simulation.h"
 #include "views/stage/cluster_orders.h"

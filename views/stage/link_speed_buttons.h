@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "views/portable/scenario/link_speed.h"
+#include "engine/setup/link_speed.h"
 
 #include <QLabel>
 #include <QToolButton>

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/stage/stage_accessible.h"
 
+#include "engine/words/catalog_words.h"
 #include "views/portable/moment/stage_words.h"
 #include "views/portable/stage/stage_facts.h"
-#include "views/portable/words/catalog_words.h"
 #include "views/stage/stage_view.h"
 
 #include <QPointer>

@@ -2,8 +2,8 @@
 // What holds workers together on the stage: racks, and the two trees of a double tree.
 #include "views/stage/stage_painter.h"
 
+#include "engine/words/number_text.h"
 #include "views/portable/moment/stage_words.h"
-#include "views/portable/words/number_text.h"
 
 #include <QFontMetricsF>
 

@@ -2,11 +2,11 @@
 #include "views/stage/stage_painter.h"
 
 #include "engine/scenario/workload.h"
+#include "engine/words/number_text.h"
 #include "views/portable/moment/frame_annotator.h"
 #include "views/portable/moment/stage_words.h"
 #include "views/portable/scene/scenes.h"
 #include "views/portable/stage/stage_captions.h"
-#include "views/portable/words/number_text.h"
 #include "views/stage/card_pills.h"
 #include "views/stage/grid_painter.h"
 #include "views/stage/node_card.h"

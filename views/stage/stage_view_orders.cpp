@@ -2,8 +2,8 @@
 // The part of the stage for doing something to the cluster: what is broken, and the menu's place.
 #include "views/stage/stage_view.h"
 
+#include "engine/words/number_text.h"
 #include "views/portable/moment/stage_words.h"
-#include "views/portable/words/number_text.h"
 #include "views/session/run_settings.h"
 
 #include <QContextMenuEvent>

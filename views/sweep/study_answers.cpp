@@ -5,8 +5,8 @@
 
 #include "engine/results/metric_table.h"
 #include "engine/scenario/equivalence.h"
-#include "views/portable/words/catalog_words.h"
-#include "views/portable/words/number_text.h"
+#include "engine/words/catalog_words.h"
+#include "engine/words/number_text.h"
 #include "views/sweep/study_conditions.h"
 #include "views/sweep/sweep_words.h"
 

@@ -6,10 +6,10 @@
 #include "engine/scenario/schema/settings.h"
 #include "engine/scenario/validation/unused_settings.h"
 #include "engine/scenario/workload.h"
-#include "views/portable/scenario/result_names.h"
-#include "views/portable/words/catalog_words.h"
-#include "views/portable/words/fault_text.h"
-#include "views/portable/words/number_text.h"
+#include "engine/setup/result_names.h"
+#include "engine/words/catalog_words.h"
+#include "engine/words/fault_text.h"
+#include "engine/words/number_text.h"
 #include "views/sweep/sweep_words.h"
 
 #include <QCoreApplication>

@@ -3,7 +3,7 @@
 
 #include "engine/catalog/catalog.h"
 #include "engine/sweep/sweep_figure.h"
-#include "views/portable/words/catalog_words.h"
+#include "engine/words/catalog_words.h"
 #include "views/sweep/field_scale.h"
 #include "views/sweep/study_conditions.h"
 #include "views/sweep/sweep_words.h"

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The learning curves of a sweep.
 #include "engine/base/chance.h"
+#include "engine/setup/result_names.h"
+#include "engine/words/catalog_words.h"
 #include "views/figure/figure_fit.h"
 #include "views/figure/figure_markers.h"
 #include "views/figure/log_axis.h"
-#include "views/portable/scenario/result_names.h"
-#include "views/portable/words/catalog_words.h"
 #include "views/sweep/sweep_results.h"
 #include "views/sweep/sweep_words.h"
 

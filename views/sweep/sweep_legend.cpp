@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // What the marks of a study's chart mean: in its legend, and in words for the text around it.
 #include "engine/sweep/paper_sweeps.h"
-#include "views/portable/words/catalog_words.h"
+#include "engine/words/catalog_words.h"
 #include "views/sweep/sweep_results.h"
 #include "views/sweep/sweep_words.h"
 

@@ -4,7 +4,7 @@
 #include "engine/base/export_file.h"
 #include "engine/scenario/code/script_trace.h"
 #include "engine/scenario/workload.h"
-#include "views/portable/words/number_text.h"
+#include "engine/words/number_text.h"
 #include "views/widgets/background.h"
 
 #include <QDateTime>

@@ -3,9 +3,9 @@
 
 #include "engine/base/export_file.h"
 #include "engine/results/metric_table.h"
+#include "engine/words/catalog_words.h"
 #include "views/figure/chart_panel.h"
 #include "views/figure/figure_caption.h"
-#include "views/portable/words/catalog_words.h"
 #include "views/runs/result_table.h"
 #include "views/sweep/study_chance.h"
 #include "views/sweep/study_conditions.h"

@@ -2,8 +2,8 @@
 #pragma once
 
 #include "engine/scenario/adaptation/adaptation.h"
+#include "engine/setup/common_settings.h"
 #include "engine/sweep/sweep_table.h"
-#include "views/portable/scenario/common_settings.h"
 
 #include <QString>
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "views/portable/moment/change_words.h"
+#include "engine/words/change_words.h"
 #include "views/portable/moment/epoch_starts.h"
 #include "views/timeline/lane_boxes.h"
 #include "views/timeline/timeline_highlight.h"

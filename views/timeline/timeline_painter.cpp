@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/timeline/timeline_painter.h"
 
+#include "engine/words/catalog_words.h"
 #include "views/portable/moment/stage_words.h"
-#include "views/portable/words/catalog_words.h"
 #include "views/theme/straggler_mark.h"
 
 #include <QFontMetricsF>

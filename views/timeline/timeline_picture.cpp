@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/timeline/timeline_picture.h"
 
-#include "views/portable/moment/change_words.h"
+#include "engine/words/change_words.h"
 
 #include <algorithm>
 #include <bit>

@@ -2,8 +2,8 @@
 #include "views/timeline/timeline_words.h"
 
 #include "engine/scenario/architectures.h"
+#include "engine/words/number_text.h"
 #include "views/portable/moment/stage_words.h"
-#include "views/portable/words/number_text.h"
 
 #include <QCoreApplication>
 #include <QLocale>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "views/portable/charts/setup_answer.h"
+#include "engine/answer/setup_answer.h"
 #include "views/widgets/baseline_button.h"
 
 #include <QColor>

@@ -2,7 +2,7 @@
 #include "views/window/calculation_line.h"
 
 #include "engine/prediction/calculation.h"
-#include "views/portable/words/catalog_words.h"
+#include "engine/words/catalog_words.h"
 #include "views/widgets/screen_reader.h"
 
 #include <QKeyEvent>

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/window/exports.h"
 
+#include "engine/words/catalog_words.h"
 #include "views/charts/chart_column.h"
 #include "views/charts/run_figures.h"
 #include "views/charts/tried_figure.h"
@@ -11,7 +12,6 @@
 #include "views/portable/moment/contribution_rows.h"
 #include "views/portable/moment/stage_words.h"
 #include "views/portable/page/page_text.h"
-#include "views/portable/words/catalog_words.h"
 #include "views/widgets/background.h"
 
 #include <QJsonDocument>

@@ -4,9 +4,9 @@
 #include "engine/scenario/cluster/compute_times.h"
 #include "engine/scenario/schema/json_text.h"
 #include "engine/scenario/schema/scenario_json.h"
+#include "engine/words/catalog_words.h"
+#include "engine/words/fault_text.h"
 #include "views/compare/comparison_words.h"
-#include "views/portable/words/catalog_words.h"
-#include "views/portable/words/fault_text.h"
 
 #include <QComboBox>
 #include <QDialogButtonBox>

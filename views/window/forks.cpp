@@ -2,7 +2,7 @@
 #include "views/window/forks.h"
 
 #include "engine/scenario/schema/scenario_json.h"
-#include "views/portable/scenario/scenario_field.h"
+#include "engine/setup/scenario_field.h"
 #include "views/scenario/live_fields.h"
 #include "views/session/run_settings.h"
 #include "views/window/fork_dialog.h"
@@ -14,7 +14,7 @@
 
 #include "engine/record/epoch_index.h"
 #include "engine/scenario/schema/json_text.h"
-#include "views/portable/scenario/workload_view.h"
+#include "engine/setup/workload_view.h"
 
 #include <algorithm>
 #include <utility>

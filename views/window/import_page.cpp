@@ -2,7 +2,7 @@
 #include "views/window/import_page.h"
 
 #include "engine/scenario/workload.h"
-#include "views/portable/words/number_text.h"
+#include "engine/words/number_text.h"
 #include "views/widgets/background.h"
 #include "views/widgets/plain_label.h"
 

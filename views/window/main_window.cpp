@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/window/main_window.h"
 
+#include "engine/words/catalog_words.h"
+#include "engine/words/number_text.h"
 #include "views/charts/chart_column.h"
 #include "views/inspector/inspector_view.h"
 #include "views/library/library_panel.h"
-#include "views/portable/words/catalog_words.h"
-#include "views/portable/words/number_text.h"
 #include "views/setup/setup_bar.h"
 #include "views/setup/setup_panel.h"
 #include "views/theme/focus_indicator.h"

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/answer/setup_answer.h"
 #include "engine/base/host_load.h"
 #include "views/charts/epoch_curves.h"
-#include "views/portable/charts/setup_answer.h"
 #include "views/runs/run_queue.h"
 #include "views/window/workbench.h"
 

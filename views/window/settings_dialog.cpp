@@ -2,7 +2,7 @@
 #include "views/window/settings_dialog.h"
 
 #include "engine/catalog/catalog.h"
-#include "views/portable/words/catalog_words.h"
+#include "engine/words/catalog_words.h"
 #include "views/setup/number_box.h"
 #include "views/theme/window_style.h"
 #include "views/words/window_language.h"

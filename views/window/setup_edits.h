@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "views/portable/charts/baseline.h"
+#include "engine/answer/baseline.h"
 
 #include <QDeadlineTimer>
 #include <QTimer>

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/answer/setup_answer.h"
 #include "engine/prediction/epoch_estimate.h"
 #include "views/playback/run_navigator.h"
-#include "views/portable/charts/setup_answer.h"
 
 #include <QWidget>
 

@@ -11,10 +11,12 @@ add_executable(engine-texts EXCLUDE_FROM_ALL ${PROJECT_SOURCE_DIR}/translations/
 target_link_libraries(engine-texts PRIVATE engine-catalog engine-import engine-results engine-scenario engine-sweep
   engine-table)
 set(engine_texts ${CMAKE_CURRENT_BINARY_DIR}/engine_texts.cpp)
+set(translated engine/answer engine/setup engine/words views app/ringside)
+list(TRANSFORM translated PREPEND ${PROJECT_SOURCE_DIR}/)
 add_custom_target(update-translations
   COMMAND engine-texts ${PROJECT_SOURCE_DIR} > ${engine_texts}
-  COMMAND Qt6::lupdate -silent -I ${PROJECT_SOURCE_DIR} -locations none -no-obsolete -pluralonly ${PROJECT_SOURCE_DIR}/views ${PROJECT_SOURCE_DIR}/app/ringside ${engine_texts}
+  COMMAND Qt6::lupdate -silent -I ${PROJECT_SOURCE_DIR} -locations none -no-obsolete -pluralonly ${translated} ${engine_texts}
     -source-language en -target-language en -ts ${PROJECT_SOURCE_DIR}/translations/ringside_en.ts
-  COMMAND Qt6::lupdate -silent -I ${PROJECT_SOURCE_DIR} -locations none -no-obsolete ${PROJECT_SOURCE_DIR}/views ${PROJECT_SOURCE_DIR}/app/ringside ${engine_texts}
+  COMMAND Qt6::lupdate -silent -I ${PROJECT_SOURCE_DIR} -locations none -no-obsolete ${translated} ${engine_texts}
     -source-language en -target-language de -ts ${PROJECT_SOURCE_DIR}/translations/ringside_de.ts
   VERBATIM)

@@ -2,12 +2,12 @@
 // What would help most, on screen: the order, the words, and that a click runs real processes whose
 // time is the promised one.
 #include "engine/advice/advice_text.h"
+#include "engine/words/number_text.h"
+#include "engine/words/verdict_words.h"
 #include "tests/support/paths.h"
 #include "views/advice/advice_panel.h"
 #include "views/advice/advisor.h"
 #include "views/advice/remedy_row.h"
-#include "views/portable/words/number_text.h"
-#include "views/portable/words/verdict_words.h"
 #include "views/runs/run_queue.h"
 #include "views/session/measurements.h"
 

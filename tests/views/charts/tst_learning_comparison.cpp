@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Which of two setups learns sooner: closed forms, and how stable the verdict is between seeds.
+#include "engine/answer/price.h"
 #include "engine/base/side_by_side.h"
 #include "engine/scenario/schema/scenario_json.h"
 #include "tests/support/tier.h"
 #include "views/charts/evaluation_store.h"
-#include "views/portable/charts/price.h"
 #include "views/words/window_language.h"
 
 #include <QTest>

@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The price of a choice: what was learned where the updates differ, and else the memory.
+#include "engine/answer/baseline.h"
 #include "engine/catalog/catalog.h"
 #include "engine/compare/run_set.h"
 #include "engine/scenario/equivalence.h"
 #include "engine/scenario/schema/scenario_json.h"
+#include "engine/setup/choices.h"
 #include "engine/simulated/simulate.h"
 #include "views/charts/price_model.h"
-#include "views/portable/charts/baseline.h"
-#include "views/portable/scenario/choices.h"
 
 #include <QTest>
 

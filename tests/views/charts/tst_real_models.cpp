@@ -1,15 +1,15 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // What the lists do with real models, and what their headline and memory chart then say.
+#include "engine/answer/setup_answer.h"
 #include "engine/scenario/partition/parallel_grid.h"
 #include "engine/scenario/presets/cluster_links.h"
 #include "engine/scenario/schema/scenario_json.h"
 #include "engine/scenario/transformer/transformer.h"
 #include "engine/scenario/transformer/transformer_links.h"
 #include "engine/scenario/transformer/transformer_memory.h"
+#include "engine/setup/architecture_options.h"
+#include "engine/setup/model_list.h"
 #include "views/charts/memory_purpose_figure.h"
-#include "views/portable/charts/setup_answer.h"
-#include "views/portable/scenario/architecture_options.h"
-#include "views/portable/scenario/model_list.h"
 #include "views/portable/whatif/curves.h"
 #include "views/words/window_language.h"
 

@@ -4,6 +4,7 @@
 #include "engine/library/library_entry.h"
 #include "engine/scenario/adaptation/adaptation.h"
 #include "engine/scenario/schema/scenario_json.h"
+#include "engine/setup/result_names.h"
 #include "tests/support/paths.h"
 #include "tests/views/session/recorded_run.h"
 #include "views/charts/chart_catalog.h"
@@ -12,7 +13,6 @@
 #include "views/charts/tried_panel.h"
 #include "views/figure/figure_caption.h"
 #include "views/library/library_words.h"
-#include "views/portable/scenario/result_names.h"
 #include "views/scenario/background_estimates.h"
 #include "views/session/measurements.h"
 

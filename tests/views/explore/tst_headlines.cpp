@@ -5,10 +5,10 @@
 #include "engine/scenario/sample_count.h"
 #include "engine/scenario/schema/scenario_json.h"
 #include "engine/scenario/workload.h"
+#include "engine/setup/result_names.h"
 #include "engine/simulated/simulate.h"
 #include "tests/support/numbers.h"
 #include "tests/support/tier.h"
-#include "views/portable/scenario/result_names.h"
 #include "views/portable/whatif/conclusion_text.h"
 
 #include <QTest>

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // A lesson gives the Run tab's answer for its pair of runs, and leads there.
 #include "engine/scenario/schema/scenario_json.h"
+#include "engine/words/number_text.h"
 #include "tests/lesson/lesson_rows.h"
 #include "tests/support/waiting.h"
 #include "tests/views/lesson/answer_by_keys.h"
 #include "views/lesson/lesson_controls.h"
 #include "views/lesson/pair_bar.h"
-#include "views/portable/words/number_text.h"
 #include "views/widgets/headline.h"
 #include "views/window/lessons.h"
 #include "views/window/main_window.h"

@@ -2,9 +2,9 @@
 // What is said of machines before a run: who has which nodes, how fast it will be, who was refused.
 #include "engine/scenario/schema/scenario_json.h"
 #include "engine/simulated/played_speed.h"
+#include "engine/words/number_text.h"
 #include "views/machines/machine_table.h"
 #include "views/machines/speed_panel.h"
-#include "views/portable/words/number_text.h"
 
 #include <QJsonDocument>
 #include <QJsonObject>

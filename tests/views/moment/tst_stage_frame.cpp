@@ -1,5 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/collectives/group.h"
+#include "engine/words/catalog_words.h"
+#include "engine/words/number_text.h"
 #include "tests/views/moment/synthetic_rounds.h"
 #include "views/portable/moment/cluster_damage.h"
 #include "views/portable/moment/compute_history.h"
@@ -8,8 +10,6 @@
 #include "views/portable/moment/update_staleness.h"
 #include "views/portable/stage/stage_captions.h"
 #include "views/portable/stage/stage_facts.h"
-#include "views/portable/words/catalog_words.h"
-#include "views/portable/words/number_text.h"
 #include "views/stage/stage_painter.h"
 
 #include <QTest>

@@ -3,13 +3,13 @@
 // minds.
 #include "engine/catalog/catalog.h"
 #include "engine/scenario/schema/scenario_json.h"
+#include "engine/words/catalog_words.h"
 #include "tests/support/browser.h"
 #include "tests/support/numbers.h"
 #include "tests/views/session/recorded_run.h"
 #include "views/page/page_writer.h"
 #include "views/portable/moment/lens_clock.h"
 #include "views/portable/scene/scenes.h"
-#include "views/portable/words/catalog_words.h"
 #include "views/stage/stage_view.h"
 
 #include <QJsonArray>

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/words/number_text.h"
 #include "tests/views/moment/synthetic_rounds.h"
 #include "views/playback/lens_player.h"
 #include "views/playback/playback_bar.h"
 #include "views/portable/moment/stops.h"
-#include "views/portable/words/number_text.h"
 
 #include <QAction>
 #include <QPushButton>

@@ -4,6 +4,7 @@
 #include "engine/scenario/sample_count.h"
 #include "engine/scenario/schema/scenario_json.h"
 #include "engine/scenario/transformer/transformer_validation.h"
+#include "engine/setup/slowdown.h"
 #include "engine/simulated/simulate.h"
 #include "tests/support/numbers.h"
 #include "tests/support/tier.h"
@@ -13,7 +14,6 @@
 #include "views/playground/playground_controls.h"
 #include "views/playground/playground_scenario.h"
 #include "views/portable/moment/run_store.h"
-#include "views/portable/scenario/slowdown.h"
 #include "views/portable/whatif/conclusion_text.h"
 
 #include <QRandomGenerator>

@@ -6,12 +6,12 @@
 #include "engine/scenario/presets/presets.h"
 #include "engine/scenario/sample_count.h"
 #include "engine/scenario/schema/scenario_json.h"
-#include "views/portable/scenario/architecture_options.h"
-#include "views/portable/scenario/choices.h"
-#include "views/portable/scenario/example_topics.h"
-#include "views/portable/scenario/model_list.h"
-#include "views/portable/scenario/scenario_field.h"
-#include "views/portable/scenario/setup_summary.h"
+#include "engine/setup/architecture_options.h"
+#include "engine/setup/choices.h"
+#include "engine/setup/example_topics.h"
+#include "engine/setup/model_list.h"
+#include "engine/setup/scenario_field.h"
+#include "engine/setup/setup_summary.h"
 #include "views/scenario/live_fields.h"
 
 #include <nlohmann/json.hpp>

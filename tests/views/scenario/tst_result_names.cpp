@@ -6,10 +6,10 @@
 #include "engine/scenario/schema/settings.h"
 #include "engine/scenario/validation/unused_settings.h"
 #include "engine/scenario/validation/validate.h"
+#include "engine/setup/choices.h"
+#include "engine/setup/result_names.h"
+#include "engine/words/catalog_words.h"
 #include "tests/support/numbers.h"
-#include "views/portable/scenario/choices.h"
-#include "views/portable/scenario/result_names.h"
-#include "views/portable/words/catalog_words.h"
 
 #include <nlohmann/json.hpp>
 

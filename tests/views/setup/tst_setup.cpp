@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/catalog/catalog.h"
 #include "engine/scenario/schema/scenario_json.h"
+#include "engine/setup/choices.h"
 #include "tests/support/layout_passes.h"
-#include "views/portable/scenario/choices.h"
 #include "views/scenario/architecture_box.h"
 #include "views/session/measurements.h"
 #include "views/setup/field_editor.h"

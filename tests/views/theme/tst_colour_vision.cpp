@@ -3,6 +3,7 @@
 // lightness for people who lack a kind of cone, and without any colour. RINGSIDE_LOOK=folder writes
 // the pictures of every view as they are seen.
 #include "engine/catalog/catalog.h"
+#include "engine/setup/architecture_options.h"
 #include "tests/support/colour_vision.h"
 #include "tests/views/compare/compared_figure.h"
 #include "tests/views/session/recorded_run.h"
@@ -14,7 +15,6 @@
 #include "views/figure/figure_export.h"
 #include "views/library/library_card.h"
 #include "views/library/library_model.h"
-#include "views/portable/scenario/architecture_options.h"
 #include "views/session/measurements.h"
 #include "views/session/session.h"
 

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/record/recorder.h"
+#include "engine/words/number_text.h"
 #include "tests/support/paths.h"
 #include "tests/support/spoken.h"
 #include "views/help/help_dialogs.h"
 #include "views/playback/playback_bar.h"
-#include "views/portable/words/number_text.h"
 #include "views/setup/more_settings.h"
 #include "views/setup/setup_panel.h"
 #include "views/window/command_palette.h"

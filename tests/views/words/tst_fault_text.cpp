@@ -3,9 +3,9 @@
 // scenario and the settings that break it.
 #include "engine/scenario/schema/scenario_json.h"
 #include "engine/scenario/validation/split_validation.h"
+#include "engine/words/fault_text.h"
 #include "tests/support/paths.h"
 #include "tests/support/window_texts.h"
-#include "views/portable/words/fault_text.h"
 
 #include <QDir>
 #include <QFile>

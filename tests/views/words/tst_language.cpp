@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/catalog/catalog.h"
+#include "engine/setup/scenario_field.h"
 #include "engine/theory/model.h"
+#include "engine/words/catalog_words.h"
+#include "engine/words/number_text.h"
 #include "tests/support/paths.h"
 #include "tests/support/window_texts.h"
 #include "views/figure/figure.h"
-#include "views/portable/scenario/scenario_field.h"
-#include "views/portable/words/catalog_words.h"
-#include "views/portable/words/number_text.h"
 #include "views/window/main_window.h"
 #include "views/window/presentation.h"
 
@@ -176,8 +176,8 @@ private slots:
             if (theoryText(text) == QString::fromStdString(text))
                 missing << QString::fromStdString(text);
         QVERIFY2(missing.isEmpty(),
-            qPrintable("views/portable/words/catalog_words.cpp lacks:\n"
-                + missing.join(QLatin1Char('\n'))));
+            qPrintable(
+                "engine/words/catalog_words.cpp lacks:\n" + missing.join(QLatin1Char('\n'))));
     }
 
     void aTextWithoutTranslationStays() {

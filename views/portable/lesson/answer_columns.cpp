@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/portable/lesson/answer_columns.h"
 
-#include "views/portable/words/catalog_words.h"
-#include "views/portable/words/number_text.h"
+#include "engine/words/catalog_words.h"
+#include "engine/words/number_text.h"
 
 #include <QCoreApplication>
 #include <QLocale>

@@ -4,13 +4,13 @@
 #include "engine/base/error.h"
 #include "engine/scenario/architectures.h"
 #include "engine/scenario/schema/scenario_json.h"
+#include "engine/setup/choices.h"
+#include "engine/setup/scenario_field.h"
+#include "engine/setup/setting_text.h"
 #include "engine/simulated/simulate.h"
+#include "engine/words/catalog_words.h"
+#include "engine/words/fault_text.h"
 #include "views/portable/lesson/answer_columns.h"
-#include "views/portable/scenario/choices.h"
-#include "views/portable/scenario/scenario_field.h"
-#include "views/portable/scenario/setting_text.h"
-#include "views/portable/words/catalog_words.h"
-#include "views/portable/words/fault_text.h"
 
 #include <QCoreApplication>
 #include <QLocale>

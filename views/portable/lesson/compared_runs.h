@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/setup/choices.h"
 #include "views/portable/lesson/answer_data.h"
 #include "views/portable/lesson/lesson_pair.h"
 #include "views/portable/lesson/prepared_lesson.h"
-#include "views/portable/scenario/choices.h"
 
 #include <map>
 

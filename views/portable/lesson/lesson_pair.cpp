@@ -4,8 +4,8 @@
 #include "engine/base/error.h"
 #include "engine/scenario/architectures.h"
 #include "engine/scenario/schema/scenario_json.h"
-#include "views/portable/words/catalog_words.h"
-#include "views/portable/words/number_text.h"
+#include "engine/words/catalog_words.h"
+#include "engine/words/number_text.h"
 
 #include <QCoreApplication>
 #include <algorithm>

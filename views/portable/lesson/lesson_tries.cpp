@@ -3,12 +3,12 @@
 #include "engine/base/error.h"
 #include "engine/scenario/schema/json_text.h"
 #include "engine/scenario/schema/scenario_json.h"
+#include "engine/setup/choices.h"
+#include "engine/setup/scenario_field.h"
+#include "engine/words/fault_text.h"
+#include "engine/words/setting_label.h"
 #include "views/portable/lesson/compared_runs.h"
 #include "views/portable/lesson/lesson_parts.h"
-#include "views/portable/scenario/choices.h"
-#include "views/portable/scenario/scenario_field.h"
-#include "views/portable/words/fault_text.h"
-#include "views/portable/words/setting_label.h"
 
 #include <algorithm>
 #include <cmath>

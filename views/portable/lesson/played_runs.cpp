@@ -4,7 +4,7 @@
 #include "engine/base/error.h"
 #include "engine/scenario/schema/scenario_json.h"
 #include "engine/simulated/simulate.h"
-#include "views/portable/words/fault_text.h"
+#include "engine/words/fault_text.h"
 
 #include <algorithm>
 #include <numeric>

@@ -5,9 +5,9 @@
 #include "engine/scenario/architectures.h"
 #include "engine/scenario/schema/scenario_json.h"
 #include "engine/scenario/workload.h"
+#include "engine/setup/layout_table.h"
 #include "engine/simulated/simulate.h"
-#include "views/portable/scenario/layout_table.h"
-#include "views/portable/words/number_text.h"
+#include "engine/words/number_text.h"
 
 #include <QCoreApplication>
 #include <QFileInfo>

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/portable/moment/cluster_damage.h"
 
+#include "engine/words/number_text.h"
 #include "views/portable/moment/message_progress.h"
 #include "views/portable/moment/stage_words.h"
-#include "views/portable/words/number_text.h"
 
 #include <QLocale>
 

@@ -3,12 +3,12 @@
 
 #include "engine/record/measured_scenario.h"
 #include "engine/scenario/cluster/machine_links.h"
-#include "views/portable/moment/change_words.h"
+#include "engine/words/change_words.h"
+#include "engine/words/number_text.h"
 #include "views/portable/moment/cluster_damage.h"
 #include "views/portable/moment/eager_words.h"
 #include "views/portable/moment/stage_words.h"
 #include "views/portable/moment/stall.h"
-#include "views/portable/words/number_text.h"
 
 #include <algorithm>
 

@@ -3,9 +3,9 @@
 
 #include "engine/trace/part_numbers.h"
 #include "engine/trace/pass_timeline.h"
+#include "engine/words/split_text.h"
 #include "views/portable/moment/holdings.h"
 #include "views/portable/moment/message_progress.h"
-#include "views/portable/moment/split_text.h"
 #include "views/portable/moment/stage_words.h"
 
 #include <algorithm>

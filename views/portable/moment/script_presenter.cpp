@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/portable/moment/script_presenter.h"
 
+#include "engine/words/number_text.h"
 #include "views/portable/moment/python_presenter.h"
 #include "views/portable/moment/stage_words.h"
-#include "views/portable/words/number_text.h"
 
 #include <QStringList>
 

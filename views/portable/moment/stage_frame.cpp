@@ -2,9 +2,9 @@
 #include "views/portable/moment/stage_frame.h"
 
 #include "engine/scenario/cluster/topology.h"
+#include "engine/words/catalog_words.h"
 #include "views/portable/moment/message_progress.h"
 #include "views/portable/moment/stage_words.h"
-#include "views/portable/words/catalog_words.h"
 
 #include <algorithm>
 #include <cmath>

@@ -2,12 +2,12 @@
 #include "views/portable/moment/step_diagrams.h"
 
 #include "engine/scenario/workload.h"
+#include "engine/setup/layout_table.h"
+#include "engine/setup/workload_view.h"
 #include "engine/trace/pass_timeline.h"
+#include "engine/words/catalog_words.h"
+#include "engine/words/number_text.h"
 #include "views/portable/moment/stage_words.h"
-#include "views/portable/scenario/layout_table.h"
-#include "views/portable/scenario/workload_view.h"
-#include "views/portable/words/catalog_words.h"
-#include "views/portable/words/number_text.h"
 
 #include <QCoreApplication>
 

@@ -2,6 +2,7 @@
 #include "views/portable/page/page_rounds.h"
 
 #include "engine/scenario/schema/json_text.h"
+#include "engine/words/number_text.h"
 #include "views/portable/moment/lens_clock.h"
 #include "views/portable/moment/presenter.h"
 #include "views/portable/moment/stage_words.h"
@@ -10,7 +11,6 @@
 #include "views/portable/page/page_scene.h"
 #include "views/portable/scene/scenes.h"
 #include "views/portable/stage/stage_captions.h"
-#include "views/portable/words/number_text.h"
 
 #include <QRegularExpression>
 

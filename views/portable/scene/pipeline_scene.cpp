@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/scenario/workload.h"
 #include "engine/trace/pass_timeline.h"
+#include "engine/words/split_text.h"
 #include "views/portable/moment/holdings.h"
 #include "views/portable/moment/message_progress.h"
 #include "views/portable/moment/presenter.h"
-#include "views/portable/moment/split_text.h"
 #include "views/portable/moment/stage_words.h"
 #include "views/portable/scene/scenes.h"
 #include "views/portable/scene/worker_places.h"

@@ -2,14 +2,14 @@
 #include "engine/prediction/transformer_parts.h"
 #include "engine/scenario/transformer/transformer.h"
 #include "engine/scenario/workload.h"
+#include "engine/words/catalog_words.h"
+#include "engine/words/number_text.h"
+#include "engine/words/split_text.h"
 #include "views/portable/moment/holdings.h"
-#include "views/portable/moment/split_text.h"
 #include "views/portable/moment/step_diagrams.h"
 #include "views/portable/scene/block_spans.h"
 #include "views/portable/scene/scenes.h"
 #include "views/portable/scene/worker_places.h"
-#include "views/portable/words/catalog_words.h"
-#include "views/portable/words/number_text.h"
 
 #include <algorithm>
 #include <cmath>

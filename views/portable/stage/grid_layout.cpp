@@ -3,7 +3,7 @@
 
 #include "engine/scenario/validation/split_validation.h"
 #include "engine/scenario/workload.h"
-#include "views/portable/moment/split_text.h"
+#include "engine/words/split_text.h"
 #include "views/portable/moment/stage_words.h"
 #include "views/portable/stage/stage_captions.h"
 

@@ -5,8 +5,8 @@
 #include "engine/scenario/cluster/compute_times.h"
 #include "engine/scenario/cluster/uplink_sharers.h"
 #include "engine/scenario/workload.h"
+#include "engine/words/number_text.h"
 #include "views/portable/moment/stage_words.h"
-#include "views/portable/words/number_text.h"
 
 #include <QLocale>
 

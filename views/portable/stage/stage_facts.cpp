@@ -5,12 +5,12 @@
 #include "engine/scenario/validation/split_validation.h"
 #include "engine/scenario/workload.h"
 #include "engine/theory/model.h"
+#include "engine/words/catalog_words.h"
+#include "engine/words/number_text.h"
+#include "engine/words/split_text.h"
 #include "views/portable/moment/holdings.h"
 #include "views/portable/moment/left_overs.h"
-#include "views/portable/moment/split_text.h"
 #include "views/portable/moment/stage_words.h"
-#include "views/portable/words/catalog_words.h"
-#include "views/portable/words/number_text.h"
 
 #include <QLocale>
 #include <QStringList>

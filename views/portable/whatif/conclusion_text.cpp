@@ -4,8 +4,8 @@
 #include "engine/scenario/architectures.h"
 #include "engine/scenario/equivalence.h"
 #include "engine/scenario/workload.h"
-#include "views/portable/scenario/choices.h"
-#include "views/portable/words/number_text.h"
+#include "engine/setup/choices.h"
+#include "engine/words/number_text.h"
 
 #include <QCoreApplication>
 

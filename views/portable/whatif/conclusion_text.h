@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "views/portable/charts/setup_answer.h"
-#include "views/portable/scenario/result_names.h"
+#include "engine/answer/setup_answer.h"
+#include "engine/setup/result_names.h"
 #include "views/portable/whatif/curve_analysis.h"
 
 namespace ringside {

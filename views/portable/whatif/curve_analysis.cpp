@@ -3,6 +3,7 @@
 
 #include "engine/scenario/transformer/transformer_memory.h"
 #include "engine/scenario/workload.h"
+#include "engine/words/number_text.h"
 
 #include <algorithm>
 #include <cmath>

@@ -34,7 +34,6 @@ struct CurveAnalysis {
     const Finding* nearest(Slider axis, const Setup& cursor) const;
 };
 
-inline constexpr double minDifference = 0.03;
 /// The value that an idle share, an efficiency or a memory need is held against.
 std::optional<double> limitOf(WhatIfResult, const Scenario&);
 /// Whether either is better by more than minDifference and their noise.

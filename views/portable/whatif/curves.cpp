@@ -2,18 +2,18 @@
 #include "views/portable/whatif/curves.h"
 
 #include "engine/advice/what_if.h"
+#include "engine/answer/baseline.h"
 #include "engine/prediction/estimator.h"
 #include "engine/scenario/architectures.h"
 #include "engine/scenario/cluster/random_timing.h"
 #include "engine/scenario/partition/parallel_grid.h"
 #include "engine/scenario/transformer/transformer_memory.h"
 #include "engine/scenario/workload.h"
-#include "views/portable/charts/baseline.h"
-#include "views/portable/scenario/choices.h"
-#include "views/portable/scenario/layout_table.h"
-#include "views/portable/scenario/result_names.h"
+#include "engine/setup/choices.h"
+#include "engine/setup/layout_table.h"
+#include "engine/setup/result_names.h"
+#include "engine/words/catalog_words.h"
 #include "views/portable/whatif/curve_analysis.h"
-#include "views/portable/words/catalog_words.h"
 
 #include <algorithm>
 #include <cmath>

@@ -10,10 +10,10 @@
 #include "engine/scenario/schema/settings.h"
 #include "engine/scenario/validation/unused_settings.h"
 #include "engine/scenario/workload.h"
-#include "views/portable/scenario/choices.h"
-#include "views/portable/scenario/scenario_field.h"
-#include "views/portable/words/number_text.h"
-#include "views/portable/words/setting_label.h"
+#include "engine/setup/choices.h"
+#include "engine/setup/scenario_field.h"
+#include "engine/words/number_text.h"
+#include "engine/words/setting_label.h"
 
 #include <QCoreApplication>
 #include <QLocale>
@@ -115,15 +115,6 @@ std::span<const SliderInfo> allSliders() {
 
 const SliderInfo& infoOf(Slider slider) {
     return sliderTable.at(static_cast<std::size_t>(slider));
-}
-
-double roundedToDigits(double value, int digits) {
-    if (value == 0)
-        return 0;
-    // Powers of ten above 1 are exact, so 0.0003 comes out as it is typed.
-    const double exponent = std::floor(std::log10(std::abs(value))) + 1 - digits;
-    const double scale = std::pow(10, std::abs(exponent));
-    return exponent < 0 ? std::round(value * scale) / scale : std::round(value / scale) * scale;
 }
 
 QString sliderName(Slider slider) {

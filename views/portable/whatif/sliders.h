@@ -73,6 +73,5 @@ std::vector<double> sliderGrid(Slider, const Scenario&, double low, double high,
 /// A possible value near `wanted` that lies strictly between the other two.
 std::optional<double> sliderValueBetween(
     Slider, const Scenario&, double low, double high, double wanted);
-double roundedToDigits(double value, int digits);
 
 } // namespace ringside

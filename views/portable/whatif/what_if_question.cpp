@@ -6,7 +6,7 @@
 #include "engine/scenario/architectures.h"
 #include "engine/scenario/transformer/transformer_validation.h"
 #include "engine/scenario/workload.h"
-#include "views/portable/scenario/architecture_options.h"
+#include "engine/setup/architecture_options.h"
 
 #include <algorithm>
 

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/answer/baseline.h"
+#include "engine/answer/what_if_result.h"
 #include "engine/prediction/host_profile.h"
 #include "engine/scenario/presets/cluster_links.h"
-#include "views/portable/charts/baseline.h"
 #include "views/portable/whatif/what_if_request.h"
-#include "views/portable/whatif/what_if_result.h"
 
 #include <optional>
 #include <vector>

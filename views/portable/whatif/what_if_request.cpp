@@ -9,6 +9,7 @@
 #include "engine/scenario/schema/settings.h"
 #include "engine/scenario/transformer/transformer.h"
 #include "engine/scenario/workload.h"
+#include "engine/words/number_text.h"
 
 #include <array>
 #include <nlohmann/json.hpp>

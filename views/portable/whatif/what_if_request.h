@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "views/portable/whatif/adjusted_setup.h"
+#include "engine/setup/adjusted_setup.h"
 #include "views/portable/whatif/sliders.h"
 
 #include <functional>

@@ -1,0 +1,3 @@
+ringside_depends(engine/advice engine/base engine/catalog engine/prediction engine/record engine/results engine/scenario
+  engine/setup engine/simulated engine/words)
+ringside_room(LINK Qt6::Core nlohmann_json::nlohmann_json)

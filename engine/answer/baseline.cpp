@@ -1,0 +1,308 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/answer/baseline.h"
+
+#include "engine/catalog/catalog.h"
+#include "engine/scenario/architectures.h"
+#include "engine/scenario/code/python_code.h"
+#include "engine/scenario/presets/cluster_links.h"
+#include "engine/scenario/transformer/transformer_memory.h"
+#include "engine/scenario/workload.h"
+#include "engine/setup/adjusted_setup.h"
+#include "engine/setup/choices.h"
+#include "engine/setup/layout_table.h"
+#include "engine/setup/result_names.h"
+#include "engine/words/catalog_words.h"
+#include "engine/words/number_text.h"
+
+#include <QCoreApplication>
+
+#include <algorithm>
+
+namespace ringside {
+
+namespace {
+
+struct BaselineText {
+    Q_DECLARE_TR_FUNCTIONS(Baseline)
+};
+
+/// With the compression and overlap of `current`; none if that architecture cannot have them. In a
+/// timing study, the overlap counts as part of the architecture.
+std::optional<ScenarioRequest> rivalRequest(
+    ArchitectureKind kind, const ScenarioRequest& chosen, const Scenario& current) {
+    const auto withSameOptions = [&current](Scenario other) {
+        other.architecture.compression = current.architecture.compression;
+        if (supports(current, Capability::Training))
+            other.architecture.overlap = current.architecture.overlap;
+        return other;
+    };
+    ScenarioRequest undone = chosen.under(kind);
+    Adaptation other = undone.adapted();
+    if (const Scenario wanted = withSameOptions(other.scenario); wanted != other.scenario) {
+        undone = undone.withEdit(other.scenario, wanted);
+        other = undone.adapted();
+    }
+    return isFairRival(current, other) && withSameOptions(other.scenario) == other.scenario
+        ? std::optional(undone)
+        : std::nullopt;
+}
+
+/// An entry of the training list can change both the optimizer and the split of the data. The
+/// baseline then differs only in the split.
+ScenarioRequest withSettingUndone(
+    const ScenarioRequest& before, const ScenarioRequest& chosen, const Scenario& current) {
+    Scenario other = current;
+    other.data.deal = before.scenario().data.deal;
+    return other.data == current.data || before.scenario().training == chosen.scenario().training
+        ? before
+        : chosen.withEdit(current, other);
+}
+
+std::optional<ScenarioRequest> withChoiceUndone(
+    const ScenarioRequest& before, const ScenarioRequest& chosen, const Scenario& current) {
+    if (before.architecture() != chosen.architecture())
+        return rivalRequest(before.architecture(), chosen, current);
+    const int workers = before.scenario().cluster.workers;
+    if (workers == chosen.scenario().cluster.workers)
+        return withSettingUndone(before, chosen, current);
+    // Without support for nodes, an architecture has their fast link only while it fits into one.
+    if (chosen.scenario().cluster.gpusPerNode && !spansRacks(chosen.architecture()))
+        return before;
+    const ScenarioRequest undone = chosen.settled().withWorkers(workers);
+    const Scenario other = undone.adapted().scenario;
+    if (!haveSameRacks(other, current))
+        return std::nullopt;
+    // A single worker has no straggler, and settled() has forgotten it.
+    return other.cluster.stragglers.size() == before.adapted().scenario.cluster.stragglers.size()
+        ? undone
+        : before;
+}
+
+/// None if it is invalid. A global batch that exceeds the data set still has a step time.
+std::optional<Scenario> validScenario(const ScenarioRequest& request) {
+    Adaptation adapted = request.adapted();
+    if (!adapted.errors.empty() && !adjustedSetup(request, 1).isValid)
+        return std::nullopt;
+    clearPlans(adapted.scenario);
+    return std::move(adapted.scenario);
+}
+
+std::optional<Baseline> baselineOf(
+    const std::optional<ScenarioRequest>& request, const Scenario& own) {
+    const std::optional<Scenario> other = request ? validScenario(*request) : std::nullopt;
+    if (!request || !other || haveSameSettings(*other, own))
+        return std::nullopt;
+    return Baseline{*request, *other, baselineName(*other, own)};
+}
+
+std::optional<ScenarioRequest> rivalOf(ArchitectureKind kind, const ComparedSetup& setup) {
+    return kind != setup.scenario.architecture.kind
+            && supports(setup.scenario, Capability::Reconfiguration)
+        ? rivalRequest(kind, setup.request, setup.request.adapted().scenario)
+        : std::nullopt;
+}
+
+/// After a choice of training, the question is still what the architecture costs.
+std::optional<ScenarioRequest> keptRival(const ComparedSetup& before, const ComparedSetup& after) {
+    if (!before.baseline || !differOnlyInLearning(before.scenario, after.scenario))
+        return std::nullopt;
+    const auto rival = rivalOf(before.baseline->scenario.architecture.kind, after);
+    return rival && !makeSameUpdates(rival->adapted().scenario, after.scenario) ? rival
+                                                                                : std::nullopt;
+}
+
+/// Fixing or releasing the global batch keeps a baseline with other workers on the setup's curve.
+BaselineChoice withSameScaling(const ComparedSetup& before, const ScenarioRequest& chosen) {
+    BaselineChoice choice = before.choice;
+    if (!before.baseline || chosen.fixedGlobalBatch() == before.request.fixedGlobalBatch())
+        return choice;
+    const Scenario& other = before.baseline->scenario;
+    const int workers = other.cluster.workers;
+    if (haveSameSettings(other, before.request.settled().withWorkers(workers).adapted().scenario))
+        choice.chosen = choice.undone = chosen.settled().withWorkers(workers);
+    return choice;
+}
+
+QString heldRivalName(ArchitectureKind kind) {
+    return isEager(kind) || hasServers(kind) ? architectureName(kind)
+                                             : capital(architectureShortName(kind));
+}
+
+/// The layers or racks that an architecture needs, and that its rival therefore has too.
+QString requirementText(const Scenario& scenario) {
+    constexpr std::size_t maxShallowWidths = 4;
+    const ArchitectureKind kind = scenario.architecture.kind;
+    if (topologyOf(kind) == Topology::Racks && !scenario.cluster.gpusPerNode)
+        return settingText("cluster.racks", scenario, NameStyle::Brief);
+    return (splitsModel(kind) || shardsState(kind)) && supports(scenario, Capability::Training)
+            && scenario.model.layers.size() > maxShallowWidths
+        ? settingText("model.layers", scenario, NameStyle::Brief)
+        : QString();
+}
+
+bool differInUnusedNetwork(Scenario baseline, const Scenario& current) {
+    const ClusterSettings& cluster = current.cluster;
+    if (!cluster.gpusPerNode || rackCount(cluster) > 1
+        || networkSpeed(baseline.cluster) == networkSpeed(cluster))
+        return false;
+    baseline.cluster.betweenRacks = cluster.betweenRacks;
+    return haveSameSettings(baseline, current);
+}
+
+/// The request has nodes with several GPUs, which its architecture does not support.
+bool losesNodes(const ScenarioRequest& request, const Scenario& adapted) {
+    return request.scenario().cluster.gpusPerNode > 1 && !adapted.cluster.gpusPerNode;
+}
+
+/// Empty unless one MLP sends gradients of two sizes, as What if allows.
+QString gradientDifference(const Scenario& baseline, const Scenario& current) {
+    if (!supports(baseline, Capability::Training) || baseline.model != current.model
+        || gradientBytes(baseline) == gradientBytes(current))
+        return {};
+    return baseline.cluster.gradientBits != current.cluster.gradientBits
+        ? settingText("cluster.gradient_bits", baseline, NameStyle::Brief)
+        : BaselineText::tr("gradients of %1").arg(bytesText(gradientBytes(baseline)));
+}
+
+} // namespace
+
+ComparedSetup::ComparedSetup(ScenarioRequest asked, BaselineChoice wanted)
+    : request(std::move(asked))
+    , choice(std::move(wanted))
+    , scenario(request.adapted().scenario) {
+    clearPlans(scenario);
+    if (choice.heldRival)
+        baseline = baselineOf(rivalOf(*choice.heldRival, *this), scenario);
+    if (baseline) {
+        baseline->isHeld = true;
+        return;
+    }
+    baseline = baselineOf(choice.chosen, scenario);
+    if (choice.heldRival && choice.heldRival != scenario.architecture.kind)
+        note = BaselineText::tr("%1 cannot have these settings, so it is not the baseline.")
+                   .arg(heldRivalName(*choice.heldRival));
+    else if (baseline && differInUnusedNetwork(baseline->scenario, scenario))
+        note = BaselineText::tr("All workers share one node, so they do not use the network.");
+    else if (baseline && choice.isUndoImpossible && losesNodes(request, scenario))
+        note = BaselineText::tr("Here each GPU has its own network link, also in the baseline.");
+    else if (!baseline && choice.isUndoImpossible)
+        note = BaselineText::tr("Undoing the last change alone gives no fair baseline.");
+}
+
+ComparedSetup ComparedSetup::holding(std::optional<ArchitectureKind> rival) const {
+    BaselineChoice changed = choice;
+    changed.heldRival = rival;
+    return rival == choice.heldRival ? *this : ComparedSetup(request, changed);
+}
+
+bool changesWorkload(const ScenarioRequest& before, const ScenarioRequest& chosen) {
+    const DataSettings &then = before.scenario().data, &now = chosen.scenario().data;
+    return before.origin() != chosen.origin() || then.source != now.source || then.path != now.path;
+}
+
+ComparedSetup afterChoice(const ComparedSetup& before, const ScenarioRequest& chosen) {
+    ComparedSetup alone(chosen);
+    if (haveSameSettings(alone.scenario, before.scenario))
+        return ComparedSetup(chosen, withSameScaling(before, chosen));
+    if (changesWorkload(before.request, chosen))
+        return alone;
+    const Scenario current = chosen.adapted().scenario;
+    const std::optional<ScenarioRequest> undone = withChoiceUndone(before.request, chosen, current);
+    // Without nodes, a hierarchical allreduce is a ring.
+    const std::optional<ScenarioRequest> rival = !undone && losesNodes(chosen, current)
+        ? rivalOf(ArchitectureKind::Ring, alone)
+        : keptRival(before, alone);
+    return ComparedSetup(
+        chosen, {rival ? rival : undone, undone, !undone.has_value(), before.choice.heldRival});
+}
+
+std::optional<ScenarioRequest> withFewestWorkers(const ScenarioRequest& request) {
+    const Scenario own = request.adapted().scenario;
+    for (int workers = 1;
+         workers < own.cluster.workers && supports(own, Capability::Reconfiguration);
+         workers *= 2) {
+        ScenarioRequest fewer = request.settled().withWorkers(workers);
+        if (const std::optional<Scenario> scenario = validScenario(fewer);
+            scenario && scenario->cluster.workers == workers && !memoryExcess(*scenario))
+            return fewer;
+    }
+    return std::nullopt;
+}
+
+std::vector<BaselineEntry> baselineEntries(const ComparedSetup& setup) {
+    const BaselineChoice& now = setup.choice;
+    std::vector<BaselineEntry> entries;
+    QStringList names;
+    for (const auto& request : {now.undone, now.chosen, withFewestWorkers(setup.request)}) {
+        const std::optional<Baseline> other = baselineOf(request, setup.scenario);
+        const QString name = other ? other->name : QString();
+        if (!entries.empty() && (!other || std::ranges::count(names, name) > 0))
+            continue;
+        names << name;
+        entries.push_back({!entries.empty() ? name
+                : other                     ? BaselineText::tr("%1 (last change undone)").arg(name)
+                                            : BaselineText::tr("no baseline (last change undone)"),
+            {request, now.undone, now.isUndoImpossible},
+            !now.heldRival && name == (setup.baseline ? setup.baseline->name : QString())});
+    }
+    for (const Architecture& row : catalog()) {
+        const std::optional<ScenarioRequest> rival = rivalOf(row.kind, setup);
+        if (!rival && row.kind != now.heldRival)
+            continue;
+        // The headline names a transformer's setup by its technique.
+        const bool hasTechnique = supports(setup.scenario, Capability::GpuCosts)
+            && (rival || row.kind == setup.scenario.architecture.kind);
+        const QString name = hasTechnique
+            ? techniqueName(rival ? rival->adapted().scenario : setup.scenario)
+            : heldRivalName(row.kind);
+        entries.push_back({BaselineText::tr("always %1").arg(name),
+            {now.chosen, now.undone, now.isUndoImpossible, row.kind}, row.kind == now.heldRival});
+    }
+    return entries;
+}
+
+QString baselineName(const Scenario& baseline, const Scenario& current) {
+    const ArchitectureKind kind = baseline.architecture.kind;
+    const bool isSetting = kind == current.architecture.kind && baseline.python == current.python
+        && (!supports(current, Capability::GpuCosts)
+            || techniqueName(baseline) == techniqueName(current));
+    NamingOptions options{.style = NameStyle::Brief, .namesAbsences = isSetting};
+    const QString gradient = isSetting ? gradientDifference(baseline, current) : QString();
+    if (!gradient.isEmpty())
+        options.ignored
+            = {"cluster.gradient_bytes", "cluster.gradient_bits", "cluster.segment_bytes"};
+    if (!supports(current, Capability::Training)) // they follow from the other settings
+        options.ignored.insert("training.steps");
+    if (differInUnusedNetwork(baseline, current))
+        return QCoreApplication::translate("Tried", "with %1").arg(networkName(baseline));
+    const ResultNames names = nameResults(std::vector{baseline, current}, options);
+    QStringList parts = names.differences[0];
+    if (!gradient.isEmpty())
+        parts << gradient;
+    if (isSetting && !parts.isEmpty())
+        return QCoreApplication::translate("Tried", "with %1")
+            .arg(parts.join(QStringLiteral(", ")));
+    if (kind == ArchitectureKind::Ps && hasServers(current.architecture.kind) && parts.size() == 1)
+        return BaselineText::tr("the synchronous server");
+    QString name = names.names.first();
+    for (const QString& needed : {requirementText(baseline), requirementText(current)})
+        if (!needed.isEmpty() && !name.contains(needed) && baseline.model == current.model
+            && haveSameRacks(baseline, current))
+            name += QStringLiteral(", ") + needed;
+    return name;
+}
+
+ScenarioRequest setupOfCurves(const ScenarioRequest& request) {
+    Scenario plain = withoutPython(request.scenario());
+    clearPlans(plain);
+    return request.withValues(plain, {}).settled();
+}
+
+bool continuesAlongWorkers(const Scenario& point, const Scenario& setup) {
+    return haveSameLayout(point, setup)
+        && point.cluster.stragglers.size() == setup.cluster.stragglers.size()
+        && (triggerOf(setup.architecture.kind) != Trigger::Quorum
+            || point.architecture.quorum == setup.architecture.quorum);
+}
+
+} // namespace ringside

@@ -1,0 +1,261 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/answer/price.h"
+
+#include "engine/answer/what_if_result.h"
+#include "engine/scenario/adaptation/adaptation.h"
+#include "engine/scenario/adaptation/equal_work.h"
+#include "engine/scenario/architectures.h"
+#include "engine/scenario/equivalence.h"
+#include "engine/scenario/sample_count.h"
+#include "engine/scenario/transformer/transformer.h"
+#include "engine/scenario/transformer/transformer_memory.h"
+#include "engine/scenario/workload.h"
+#include "engine/setup/workload_view.h"
+#include "engine/simulated/simulate.h"
+#include "engine/words/number_text.h"
+
+#include <QCoreApplication>
+#include <QLocale>
+
+#include <algorithm>
+#include <cmath>
+
+namespace ringside {
+
+namespace {
+
+struct PriceText {
+    Q_DECLARE_TR_FUNCTIONS(Price)
+};
+
+std::int64_t samplesTrained(const Scenario& scenario) {
+    return totalSteps(scenario, assumedSampleCount(scenario)) * globalBatch(scenario);
+}
+
+void trainWholeEpochs(Scenario& scenario, std::int64_t samples) {
+    scenario.training.steps.reset();
+    scenario.training.epochs = 1;
+    const std::int64_t perEpoch = std::max<std::int64_t>(1, samplesTrained(scenario));
+    scenario.training.epochs = std::max(1, static_cast<int>((samples + perEpoch / 2) / perEpoch));
+}
+
+/// The steps of eager-SGD are rounds, whose samples are not known in advance.
+void trainSamples(Scenario& scenario, std::int64_t samples) {
+    trainWholeEpochs(scenario, samples);
+    if (isUnequalWork(samplesTrained(scenario), samples) && !isEager(scenario.architecture.kind))
+        scenario.training.steps = std::max<Step>(1, samples / globalBatch(scenario));
+}
+
+QString trainingLengthText(const Scenario& baseline, const Scenario& current) {
+    const TrainingSettings &own = current.training, &other = baseline.training;
+    if (own.steps || other.steps || own.epochs != other.epochs)
+        return PriceText::tr("%1 samples").arg(countText(samplesTrained(current)));
+    return QCoreApplication::translate("SettingText", "%n epoch(s)", nullptr, own.epochs);
+}
+
+/// The factor moves by up to 30 % between sets of seeds, so it is given only roughly.
+QString roughFactorText(double speedup) {
+    const double factor = std::max(speedup, 1 / speedup), steps = factor < 2 ? 10 : 2;
+    return QLocale().toString(std::round(factor * steps) / steps, 'g', 6);
+}
+
+QString learningRatesText(const PricePair<SeededRuns>& runs) {
+    const auto rate = [](const Scenario& one) {
+        const bool isScaled
+            = scalingUnder(one, ArchitectureKind::Ring) == LearningRateScaling::Linear;
+        return QLocale().toString(
+            one.training.learningRate * (isScaled ? replicaCount(one) : 1), 'g', 3);
+    };
+    const QString own = rate(runs[1].scenario), other = rate(runs[0].scenario);
+    return own == other ? PriceText::tr("rate %1, untuned").arg(own)
+                        : PriceText::tr("rate %1 against %2, untuned").arg(own, other);
+}
+
+/// Of a clear difference.
+QString finalDifferenceText(const LearningComparison& learning, const Scenario& scenario) {
+    const auto [other, own] = learning.finalQuality;
+    const bool isBetter = learning.atEnd == PriceVerdict::Better;
+    if (isRegression(scenario))
+        return (isBetter ? PriceText::tr("Ends with a %1 % lower loss")
+                         : PriceText::tr("Ends with a %1 % higher loss"))
+            .arg(countText(std::llround(100 * std::min(std::abs(own / other - 1), 1e12))));
+    const int points = static_cast<int>(std::lround(std::abs(own - other)));
+    return isBetter ? PriceText::tr("Ends %n point(s) higher", nullptr, points)
+                    : PriceText::tr("Ends %n point(s) lower", nullptr, points);
+}
+
+QString targetText(const Scenario& scenario, double quality) {
+    return (isRegression(scenario) ? PriceText::tr("a loss of %1") : PriceText::tr("%1 accuracy"))
+        .arg(qualityText(scenario, quality));
+}
+
+/// The target is what the worse side reaches, which flatters that side. So a clear difference at
+/// the end comes first, and a tie in time does not soften it.
+QString learningFinding(const LearningComparison& learning, const Scenario& scenario) {
+    const QString values = PriceText::tr("%1 against %2")
+                               .arg(qualityText(scenario, learning.finalQuality[1]),
+                                   qualityText(scenario, learning.finalQuality[0]));
+    if (const auto [other, own] = learning.learnsNothing; own || other)
+        return (!other ? PriceText::tr("Learns nothing: accuracy is %1")
+                : !own ? PriceText::tr("The baseline learns nothing: accuracy is %1")
+                       : PriceText::tr("Neither learns anything: accuracy is %1"))
+            .arg(values);
+    const TimeToQuality time = learning.time.value_or(TimeToQuality());
+    const QString target = targetText(scenario, time.target);
+    const bool isSooner = time.verdict == PriceVerdict::Better;
+    if (learning.atEnd != PriceVerdict::Unclear) {
+        const QString end = finalDifferenceText(learning, scenario);
+        if (time.verdict == PriceVerdict::Unclear)
+            return PriceText::tr("%1, at %2")
+                .arg(end, targetText(scenario, learning.finalQuality[1]));
+        const bool agree = time.verdict == learning.atEnd;
+        return (isSooner ? (agree ? PriceText::tr("%1, and reaches %3 about %2× as fast")
+                                  : PriceText::tr("%1, but reaches %3 about %2× as fast"))
+                : agree  ? PriceText::tr("%1, and takes about %2× as long to reach %3")
+                         : PriceText::tr("%1, but takes about %2× as long to reach %3"))
+            .arg(end, roughFactorText(time.speedup()), target);
+    }
+    if (!learning.time)
+        return PriceText::tr("No clear difference at the end: %1").arg(values);
+    if (time.verdict == PriceVerdict::Unclear)
+        return PriceText::tr("No clear difference at the end, or in the time to reach %1")
+            .arg(target);
+    return (isSooner
+            ? PriceText::tr("Reaches %2 about %1× as fast, with no clear difference at the end")
+            : PriceText::tr(
+                "Takes about %1× as long to reach %2, with no clear difference at the end"))
+        .arg(roughFactorText(time.speedup()), target);
+}
+
+QString learningMethodText(const PricePair<SeededRuns>& runs, const LearningComparison& learning) {
+    const Scenario& own = runs[1].scenario;
+    const auto precise = [&own](double quality) {
+        return isRegression(own) ? targetText(own, quality)
+                                 : QLocale().toString(quality, 'f', 1) + QStringLiteral(" %");
+    };
+    QStringList sentences{
+        PriceText::tr("Both setups were trained for %1 with five seeds. Over the last quarter, "
+                      "yours averages %2 and the baseline %3.")
+            .arg(trainingLengthText(runs[0].scenario, own), precise(learning.finalQuality[1]),
+                precise(learning.finalQuality[0]))};
+    if (const std::optional<TimeToQuality>& time = learning.time)
+        sentences << PriceText::tr("They reach the target, %1, after %2 and %3.")
+                         .arg(targetText(own, time->target), durationText(time->seconds[1]),
+                             durationText(time->seconds[0]));
+    sentences << PriceText::tr("Tuning the learning rates can change the winner.");
+    return sentences.join(u' ');
+}
+
+} // namespace
+
+PricePair<Scenario> withEqualTraining(Scenario baseline, Scenario current) {
+    baseline.seed = current.seed;
+    if (supports(current, Capability::Training) && current.training.steps
+        && (isEager(baseline.architecture.kind) || isEager(current.architecture.kind)))
+        trainWholeEpochs(current, samplesTrained(current));
+    baseline.training.epochs = current.training.epochs;
+    baseline.training.steps = current.training.steps;
+    if (supports(current, Capability::Training)
+        && isUnequalWork(samplesTrained(baseline), samplesTrained(current)))
+        trainSamples(baseline, samplesTrained(current));
+    return {std::move(baseline), std::move(current)};
+}
+
+PricePlan planPrice(const Scenario& baseline, const Scenario& current) {
+    PricePair<Scenario> trained = withEqualTraining(baseline, current);
+    PricePlan plan;
+    plan.hasSameUpdates
+        = makeSameUpdates(trained[0], trained[1]) || haveSameSettings(trained[0], trained[1]);
+    plan.hasTimes = std::ranges::all_of(trained, hasStatedTimes);
+    plan.canTrain = isRegression(baseline) == isRegression(current)
+        && std::ranges::all_of(trained, [](const Scenario& one) {
+               return supports(one, Capability::Training) && !one.cluster.gradientBytes
+                   && one.cluster.workers <= maxPricedWorkers
+                   && (hasStatedTimes(one) || hasTimingFreeUpdates(one));
+           });
+    for (Scenario& one : trained)
+        if (!hasStatedTimes(one)) // any times give its updates
+            one.cluster = {.workers = one.cluster.workers,
+                .racks = one.cluster.racks,
+                .compute = {.kind = ComputeKind::Fixed, .seconds = 1}};
+    plan.runs = {SeededRuns{trained[0]}, SeededRuns{trained[1]}};
+    plan.text = plan.hasSameUpdates || memoryExcess(baseline) || memoryExcess(current)
+        ? memoryPriceText(baseline, current)
+        : std::ranges::all_of(trained, hasTimingFreeUpdates)
+            || baseline.cluster.gradientBits != current.cluster.gradientBits
+        ? PriceText::tr("The weight updates differ.")
+        : PriceText::tr("The weight updates differ when gradients are late.");
+    return plan;
+}
+
+std::vector<EvaluationRow> trainedEvaluations(
+    const Scenario& scenario, const std::function<bool()>& keepGoing) {
+    RunResult result = simulate(
+        scenario, {.train = true, .causes = false, .diagnostics = false, .keepGoing = keepGoing});
+    if (result.end.outcome != Outcome::Finished || result.evaluations.empty()
+        || !std::isfinite(SeededRuns{scenario}.qualityOf(result.evaluations.back())))
+        return {};
+    return std::move(result.evaluations);
+}
+
+QString qualityText(const Scenario& scenario, double quality) {
+    return isRegression(scenario) ? QLocale().toString(quality, 'g', 3)
+                                  : QLocale().toString(quality, 'f', 0) + QStringLiteral(" %");
+}
+
+std::optional<LearningComparison> pricedLearning(const PricePair<SeededRuns>& runs, bool hasTimes) {
+    if (runs[0].bySeed.size() != priceSeeds || runs[1].bySeed.size() != priceSeeds)
+        return std::nullopt;
+    return compareLearning(runs, hasTimes);
+}
+
+PriceLine learningPrice(const PricePair<SeededRuns>& runs, bool hasTimes, std::size_t seeds) {
+    const auto& [baseline, current] = runs;
+    const bool hasDiverged = baseline.bySeed.size() < seeds || current.bySeed.size() < seeds;
+    if (seeds == 0 || (hasDiverged && seeds < priceSeeds))
+        return {PriceText::tr("Comparing what they learn, with five seeds …")};
+    if (hasDiverged)
+        return {PriceText::tr("Training diverges with %1 of five seeds, and the baseline with %2 "
+                              "(%3).")
+                    .arg(priceSeeds - current.bySeed.size())
+                    .arg(priceSeeds - baseline.bySeed.size())
+                    .arg(learningRatesText(runs))};
+    const Scenario& own = current.scenario;
+    const LearningComparison learning = compareLearning(runs, hasTimes);
+    if (seeds < priceSeeds)
+        return {(isRegression(own)
+                ? PriceText::tr("Provisional, with %1 of 5 seeds: loss %2 against %3 …")
+                : PriceText::tr("Provisional, with %1 of 5 seeds: accuracy %2 against %3 …"))
+                    .arg(QString::number(seeds), qualityText(own, learning.finalQuality[1]),
+                        qualityText(own, learning.finalQuality[0]))};
+    return {.text
+        = QStringLiteral("%1 (%2).").arg(learningFinding(learning, own), learningRatesText(runs)),
+        .explanation = learningMethodText(runs, learning)};
+}
+
+QString memoryPriceText(const Scenario& baseline, const Scenario& current) {
+    constexpr double notableChange = 0.1;
+    if (!supports(baseline, Capability::Memory) || !supports(current, Capability::Memory))
+        return {};
+    const double own = peakWorkerMemory(current).total(),
+                 other = peakWorkerMemory(baseline).total();
+    const bool isTransformer = supports(current, Capability::GpuCosts);
+    const bool gathersLayers = zeroStageOf(current) == 3 || zeroStageOf(baseline) == 3;
+    QStringList sentences;
+    if (std::abs(own / other - 1) > notableChange)
+        sentences << (isTransformer
+                ? PriceText::tr("Peak memory per GPU: %1 against %2, with fused kernels.")
+                : current.cluster.gradientBytes
+                ? PriceText::tr("Model state per worker: %1 against %2.")
+                : gathersLayers
+                ? PriceText::tr("Memory per worker: %1 against %2, without gathered layers and "
+                                "other temporary buffers.")
+                : PriceText::tr("Memory per worker: %1 against %2, without temporary buffers."))
+                         .arg(memoryAmountText(current, own), memoryAmountText(baseline, other));
+    if (shardsState(current.architecture.kind) && current.architecture.zeroStage == 1
+        && optimizerSlots(current.training) == 0 && baseline.architecture != current.architecture)
+        sentences << PriceText::tr("ZeRO stage 1 saves nothing without optimizer state.");
+    return sentences.join(u' ');
+}
+
+} // namespace ringside

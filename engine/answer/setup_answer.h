@@ -1,0 +1,78 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "engine/answer/baseline.h"
+#include "engine/answer/baseline_curve.h"
+#include "engine/answer/what_if_result.h"
+#include "engine/results/run_verdict.h"
+
+#include <QString>
+
+#include <optional>
+
+namespace ringside {
+
+/// The result of one setup, from a simulation or from a run.
+struct SetupResult {
+    std::optional<double> value; ///< none if it is unknown
+    bool isApproximate = false;
+    bool isPending = false; ///< its simulation has not finished
+};
+
+/// What an answer is made from.
+struct AnswerFacts {
+    Scenario scenario;
+    std::optional<Baseline> baseline;
+    QString note; ///< see ComparedSetup
+    SetupResult own, other;
+    std::optional<RunVerdict> verdict;
+    QString name; ///< begins the headline where a screen has several setups
+    /// Without it, both results are seconds; see comparedValue().
+    std::optional<WhatIfResult> quantity;
+    double target = 0; ///< of a time to target
+    bool isTie = false; ///< a test over several seeds cannot tell the two apart
+};
+
+struct AnswerSide {
+    Scenario scenario;
+    QString name;
+    SetupColour colour;
+    std::optional<double> value;
+    bool fits = true; ///< into the GPU's memory
+};
+
+struct PriceLine {
+    QString text; ///< empty if there is no price
+    bool isOffer = false; ///< a click starts its training
+    QString explanation = {}; ///< for *Why?*
+};
+
+/// The answer for a setup and its baseline. Run, What if, Compare and the playground display it.
+struct SetupAnswer {
+    AnswerSide own;
+    std::optional<AnswerSide> baseline;
+    bool isBaselineHeld = false;
+    std::optional<double> factor; ///< the own value over the baseline's, if that is fair
+    /// With a factor, the baseline's name stands between these two.
+    QString lead, leadEnd;
+    QString cause; ///< begins with the reason for a missing factor
+    PriceLine price;
+
+    /// "784 ms per epoch: 2.8× as fast as Ring (2.21 s)"; empty without a result.
+    QString headline() const;
+    /// Small text of the baseline's list, before the name or in its place: "always".
+    QString baselineTag() const;
+};
+
+/// Without the price, which needs training; see price.h.
+SetupAnswer makeAnswer(const AnswerFacts&);
+
+/// What results are compared by: the time per epoch or step, but a transformer's tokens per second.
+double comparedValue(const Scenario&, double seconds);
+/// "721 ms per epoch", "477,000 tokens/s" or "out of memory". A brief time has no "per epoch".
+QString comparedText(const Scenario&, double seconds, bool isBrief = false);
+/// The costs as parts of `seconds`, without one that only repeats the factor against `baseline`,
+/// which may be null.
+QString causeText(const RunVerdict&, const Scenario& own, double seconds, const Scenario* baseline);
+
+} // namespace ringside

@@ -1,0 +1,30 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "engine/answer/setup_answer.h"
+#include "engine/prediction/budgets.h"
+#include "engine/prediction/epoch_estimate.h"
+
+#include <functional>
+#include <optional>
+
+namespace ringside {
+
+// The time and the cause of an emulated setup, which are known before its run has made a step.
+
+/// The effort of the estimate in a headline, so that it equals the time of the finished run.
+inline constexpr Effort answerEffort = Effort::Simulation;
+
+/// None if only a run can tell the time.
+std::optional<ModelInput> simulationInput(Scenario);
+/// Per epoch, or per step if isTimedPerStep().
+SetupResult timeOfEstimate(const Scenario&, const EpochEstimate&);
+
+/// The scenario with as many steps as take about a second to simulate. A `quick` one has at most an
+/// epoch, and can follow a slider.
+Scenario withAffordableLength(Scenario, std::int64_t samples, bool quick = false);
+/// From a run of that length. None if even one step is too large.
+std::optional<RunVerdict> simulatedVerdict(
+    const ModelInput&, const std::function<bool()>& keepGoing = {});
+
+} // namespace ringside

@@ -1,0 +1,229 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/setup/setup_summary.h"
+
+#include "engine/scenario/adaptation/scenario_request.h"
+#include "engine/scenario/architectures.h"
+#include "engine/scenario/code/script_trace.h"
+#include "engine/scenario/partition/parallel_grid.h"
+#include "engine/scenario/presets/workload_presets.h"
+#include "engine/scenario/schema/scenario_json.h"
+#include "engine/scenario/validation/split_validation.h"
+#include "engine/scenario/workload.h"
+#include "engine/setup/architecture_options.h"
+#include "engine/setup/layout_table.h"
+#include "engine/setup/scenario_field.h"
+#include "engine/setup/setting_text.h"
+#include "engine/words/number_text.h"
+#include "engine/words/setting_label.h"
+#include "engine/words/split_text.h"
+
+#include <QCoreApplication>
+
+#include <algorithm>
+#include <array>
+#include <map>
+
+namespace ringside {
+
+namespace {
+
+struct SetupSummaryText {
+    Q_DECLARE_TR_FUNCTIONS(SetupSummary)
+};
+
+QString translatedReason(AdaptationReason reason) {
+    return QCoreApplication::translate("Adaptation", reasonText(reason));
+}
+
+/// "196-64×7-10": equal hidden layers are counted.
+QString briefModelText(const Scenario& scenario) {
+    const std::vector<int>& widths = scenario.model.layers;
+    if (scenario.cluster.gradientBytes || widths.size() < 5
+        || !std::equal(widths.begin() + 2, widths.end() - 1, widths.begin() + 1))
+        return modelText(scenario);
+    return SetupSummaryText::tr("%1-%2-…-%3 (%4 layers)")
+        .arg(widths.front())
+        .arg(widths[1])
+        .arg(widths.back())
+        .arg(int(widths.size()) - 1);
+}
+
+QString rackText(const ClusterSettings& cluster) {
+    const int racks = rackCount(cluster);
+    if (cluster.gpusPerNode)
+        return SetupSummaryText::tr("%n node(s) of %1 GPUs", nullptr, racks)
+            .arg(std::min(*cluster.gpusPerNode, cluster.workers));
+    return racks == 1 ? QString()
+                      : SetupSummaryText::tr("%1 racks, %2 between them")
+                            .arg(racks)
+                            .arg(rateText(cluster.betweenRacks.bandwidthBitsPerS));
+}
+
+/// Empty for the compute time and batch size of the default scenario.
+QString computeText(const Scenario& scenario) {
+    static const Scenario usual = scenarioFromJson(builtInScenarios().front().text);
+    const ComputeSettings& compute = scenario.cluster.compute;
+    if (compute == usual.cluster.compute && scenario.training.batch == usual.training.batch)
+        return scenario.model.layers == usual.model.layers
+            ? QString()
+            : SetupSummaryText::tr("the same %1 of compute")
+                  .arg(durationText(compute.kind == ComputeKind::PerSample
+                          ? compute.seconds * scenario.training.batch
+                          : compute.seconds));
+    const double seconds = compute.kind == ComputeKind::Fixed ? compute.seconds
+        : compute.kind == ComputeKind::PerSample ? compute.seconds * scenario.training.batch
+                                                 : 0;
+    if (seconds > 0)
+        return SetupSummaryText::tr("%1 per batch of %2")
+            .arg(durationText(seconds), countText(scenario.training.batch));
+    return compute.kind == ComputeKind::Measured ? SetupSummaryText::tr("measured compute times")
+                                                 : SetupSummaryText::tr("varying compute times");
+}
+
+/// Settings that another fact or a list of the bar shows, and those that only tune a run.
+bool isShownElsewhere(const std::string& path, const std::vector<ArchitectureOption>& options) {
+    constexpr std::array prefixes{"seed", "model.layers", "model.init", "model.loss",
+        "cluster.workers", "cluster.emulate", "cluster.bandwidth", "cluster.latency",
+        "cluster.segment", "cluster.gradient_bytes", "cluster.racks", "cluster.gpu",
+        "cluster.between_racks.bandwidth", "cluster.between_racks.latency", "cluster.compute",
+        "cluster.stragglers", "cluster.nodes", "cluster.machines", "cluster.allreduce",
+        "training.batch", "training.accumulation", "training.epoch", "training.steps",
+        "training.learning_rate", "architecture.kind", "architecture.on_death",
+        "architecture.quota", "architecture.units", "architecture.bucket", "architecture.piece",
+        "architecture.layer_times", "architecture.data_parallel", "architecture.tensor_parallel",
+        "architecture.policies", "architecture.activation_window"};
+    return (path.starts_with("data.") && path != "data.deal")
+        || std::ranges::count(options, path, &ArchitectureOption::path) > 0
+        || std::ranges::any_of(
+            prefixes, [&](const char* start) { return path.starts_with(start); });
+}
+
+QStringList otherSettingTexts(const Scenario& scenario) {
+    static const Scenario defaults;
+    const std::vector<ArchitectureOption> options = mainOptions(scenario);
+    QStringList texts;
+    for (const ScenarioField& field : scenarioFields()) {
+        if (!field.setting.value || field.setting.effect == Effect::Neither
+            || isShownElsewhere(field.path(), options) || !field.isFor(scenario)
+            || field.valueText(scenario) == field.valueText(defaults))
+            continue;
+        texts << (field.setting.type == SettingType::List
+                ? field.labelText()
+                : settingText(field.path(), scenario, NameStyle::Full));
+    }
+    return texts;
+}
+
+} // namespace
+
+QStringList setupFacts(const Scenario& scenario, bool besideLists) {
+    if (const ScriptTrace* script = scriptOf(scenario)) {
+        QStringList facts{
+            SetupSummaryText::tr("PyTorch %1").arg(QString::fromStdString(script->torchVersion)),
+            deviceFact(scenario)};
+        if (const QString racks = rackText(scenario.cluster); !racks.isEmpty())
+            facts << racks;
+        if (!script->edit.empty())
+            facts << QString::fromStdString(script->edit);
+        return facts + otherSettingTexts(scenario);
+    }
+    const QString batch = SetupSummaryText::tr("global batch %1").arg(globalBatchText(scenario));
+    ParallelGrid grid = gridOf(scenario);
+    grid.microbatches = 1; // they have a list
+    if (supports(scenario, Capability::GpuCosts)) {
+        QStringList facts{modelText(scenario)};
+        if (splitsModel(scenario.architecture.kind))
+            facts << splitText(grid);
+        if (scenario.training.recompute != Recompute::None)
+            facts << techniqueName(scenario);
+        facts << batch << gpusText(scenario.cluster) << sequenceText(scenario)
+              << precisionText(scenario) << SetupSummaryText::tr("timing only");
+        return facts.mid(besideLists ? 1 : 0);
+    }
+    QStringList facts{
+        besideLists ? QString() : SetupSummaryText::tr("Model %1").arg(briefModelText(scenario))};
+    if (splitsModel(scenario.architecture.kind) && hasValidSplit(scenario))
+        facts << splitText(grid);
+    facts << (besideLists && scenario.cluster.racks > 1 && scenario.cluster.emulate
+            ? SetupSummaryText::tr("%1 within a rack")
+                  .arg(rateText(scenario.cluster.bandwidthBitsPerS))
+            : rackText(scenario.cluster))
+          << batch << computeText(scenario);
+    if (const WorkloadPreset* workload = workloadPresetOf(scenario))
+        facts << QString::fromUtf8(workload->gpu);
+    if (!supports(scenario, Capability::Training))
+        facts << SetupSummaryText::tr("timing only");
+    else if (scenario.data.source != DataSource::FashionMini)
+        facts << dataText(scenario);
+    QStringList shown;
+    for (const QString& fact : facts)
+        if (!fact.isEmpty())
+            shown << fact;
+    Scenario unlisted = scenario;
+    if (besideLists && supports(scenario, Capability::Training))
+        trainingChoices(ScenarioRequest(scenario)).front().apply(unlisted);
+    return shown + otherSettingTexts(unlisted);
+}
+
+QStringList adjustmentTexts(const Adaptation& adaptation) {
+    std::map<AdaptationReason, QStringList> names;
+    for (const Adjustment& adjustment : adaptation.adjustments) {
+        const ScenarioField* field = scenarioField(QString::fromStdString(adjustment.path));
+        const bool hasValue
+            = field && field->setting.value && field->setting.type != SettingType::List;
+        names[adjustment.reason] << (hasValue
+                ? QStringLiteral("%1 (%2)").arg(settingLabel(field->setting, &adaptation.scenario),
+                    field->valueText(adaptation.scenario))
+                : field                       ? field->labelText()
+                : adjustment.path == "python" ? SetupSummaryText::tr("Python code")
+                                              : settingLabel("cluster.compute.kind"));
+    }
+    QStringList texts;
+    for (const auto& [reason, fields] : names)
+        texts << SetupSummaryText::tr("Adjusted: %1. %2")
+                     .arg(fields.join(QStringLiteral(", ")), translatedReason(reason));
+    return texts;
+}
+
+std::optional<AdaptationReason> defeatingNote(const Adaptation& adaptation) {
+    for (const AdaptationReason note : adaptation.notes)
+        if (note == AdaptationReason::OneLevel || note == AdaptationReason::NotSplit)
+            return note;
+    return std::nullopt;
+}
+
+QString briefNoteText(AdaptationReason note) {
+    switch (note) {
+    case AdaptationReason::OneLevel:
+        return SetupSummaryText::tr("no two equal racks");
+    case AdaptationReason::NotSplit:
+        return SetupSummaryText::tr("model not split");
+    case AdaptationReason::UnequalStages:
+        return SetupSummaryText::tr("unequal stages");
+    case AdaptationReason::UnequalUnits:
+        return SetupSummaryText::tr("one dominant layer");
+    case AdaptationReason::OtherGlobalBatch:
+        return SetupSummaryText::tr("global batch changed");
+    case AdaptationReason::UnscaledCompute:
+        return SetupSummaryText::tr("compute time not scaled");
+    case AdaptationReason::EpochInRounds:
+        return SetupSummaryText::tr("epochs count rounds");
+    case AdaptationReason::StepsPerWorker:
+        return SetupSummaryText::tr("steps per worker");
+    case AdaptationReason::TooFewSteps:
+        return SetupSummaryText::tr("too few steps");
+    case AdaptationReason::OtherSplit:
+        return SetupSummaryText::tr("split changed");
+    default:
+        return translatedReason(note);
+    }
+}
+
+QStringList adaptationNoteTexts(const Adaptation& adaptation) {
+    QStringList texts;
+    for (const AdaptationReason note : adaptation.notes)
+        texts << translatedReason(note);
+    return texts;
+}
+
+} // namespace ringside
