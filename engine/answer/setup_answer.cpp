@@ -234,6 +234,12 @@ QString SetupAnswer::headline() const {
     return factor && baseline ? lead + baseline->name + leadEnd : lead;
 }
 
+QString SetupAnswer::explanation() const {
+    return QStringList{cause, hint.condition, hint.offer ? hint.offer->text : QString()}
+        .join(u' ')
+        .simplified();
+}
+
 QString SetupAnswer::baselineTag() const {
     if (!baseline)
         return HeadlineText::tr("choose a baseline");

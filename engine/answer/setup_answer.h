@@ -19,6 +19,18 @@ struct SetupResult {
     bool isPending = false; ///< its simulation has not finished
 };
 
+/// A nearby setup in which a technique is predicted to win against the same baseline.
+struct WinOffer {
+    QString text; ///< "Try 5 ms with 8 workers."
+    ComparedSetup setup;
+};
+
+/// For a technique that is not faster here.
+struct WinHint {
+    QString condition; ///< "Wins when latency is high."
+    std::optional<WinOffer> offer;
+};
+
 /// What an answer is made from.
 struct AnswerFacts {
     Scenario scenario;
@@ -31,6 +43,8 @@ struct AnswerFacts {
     std::optional<WhatIfResult> quantity;
     double target = 0; ///< of a time to target
     bool isTie = false; ///< a test over several seeds cannot tell the two apart
+    QString difference; ///< see differenceText(); it replaces the verdict's largest cost
+    WinHint hint;
 };
 
 struct AnswerSide {
@@ -57,9 +71,13 @@ struct SetupAnswer {
     QString lead, leadEnd;
     QString cause; ///< begins with the reason for a missing factor
     PriceLine price;
+    WinHint hint;
+    qsizetype mainCauseLength = 0; ///< the rest of the cause may be left out for lack of space
 
     /// "784 ms per epoch: 2.8× as fast as Ring (2.21 s)"; empty without a result.
     QString headline() const;
+    /// The cause, and then when the technique wins.
+    QString explanation() const;
     /// Small text of the baseline's list, before the name or in its place: "always".
     QString baselineTag() const;
 };

@@ -56,4 +56,21 @@ std::optional<RunVerdict> simulatedVerdict(
         .verdict;
 }
 
+AnswerFacts simulatedFacts(const ComparedSetup& setup) {
+    const auto timeOf = [](const ModelInput& input) {
+        return timeOfEstimate(input.scenario, estimateEpoch(input, {.effort = answerEffort}));
+    };
+    AnswerFacts facts{setup.scenario, setup.baseline, setup.note};
+    const std::optional<ModelInput> own = simulationInput(setup.scenario),
+                                    other
+        = setup.baseline ? simulationInput(setup.baseline->scenario) : std::nullopt;
+    if (!own)
+        return facts;
+    facts.own = timeOf(*own);
+    facts.verdict = simulatedVerdict(*own);
+    if (other)
+        facts.other = timeOf(*other);
+    return facts;
+}
+
 } // namespace ringside

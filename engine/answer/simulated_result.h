@@ -27,4 +27,8 @@ Scenario withAffordableLength(Scenario, std::int64_t samples, bool quick = false
 std::optional<RunVerdict> simulatedVerdict(
     const ModelInput&, const std::function<bool()>& keepGoing = {});
 
+/// All that the GUI knows before a run, computed on this thread. Results that only a run can tell
+/// stay empty.
+AnswerFacts simulatedFacts(const ComparedSetup&);
+
 } // namespace ringside

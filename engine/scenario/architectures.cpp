@@ -21,6 +21,7 @@ constexpr Architecture architectureRows[]{
         .features = OverlapsBuckets | OverlapsSteps | Compresses,
         .summary = "Workers pull the weights from the servers and push their gradients back. Each "
                    "server updates its shard when all gradients have arrived.",
+        .advantage = {WinCondition::HighLatency, "Wins when latency is very high."},
         .traffic = "W",
         .formula = "t_c + t_u + 2 alpha + (2wW/S - (w-1) sigma + (S-1) s)/B",
         .unit = "shard",
@@ -36,6 +37,7 @@ constexpr Architecture architectureRows[]{
         .features = OverlapsBuckets | OverlapsSteps | Compresses | BuffersAllGradients,
         .summary = "Every worker sends its whole gradient to all the others, and each updates its "
                    "own copy of the weights.",
+        .advantage = {WinCondition::HighLatency, "Wins when latency is high."},
         .traffic = "(w-1) W",
         .formula = "t_c + (w-1) W/B + alpha",
         .unit = "gradient",
@@ -51,6 +53,7 @@ constexpr Architecture architectureRows[]{
         .features = OverlapsBuckets,
         .summary = "Each worker reduces one chunk of the gradient and sends the result directly to "
                    "all others.",
+        .advantage = {WinCondition::HighLatency, "Wins when latency is high."},
         .traffic = "2(w-1)/w W",
         .formula = "t_c + 2((w-1) W/(w B) + alpha)",
         .unit = "share",
@@ -66,6 +69,8 @@ constexpr Architecture architectureRows[]{
         .features = OverlapsBuckets | OverlapsSteps | Compresses | SpansRacks | UsesAllreduceTable,
         .summary = "Gradient chunks pass around a ring twice: reduce-scatter sums them, and "
                    "allgather distributes the sums.",
+        .advantage
+        = {WinCondition::None, "Used for large gradients: no allreduce sends fewer bytes."},
         .traffic = "2(w-1)/w W",
         .formula = "t_c + 2(w-1) (W/(w B) + alpha)",
         .unit = "chunk",
@@ -81,6 +86,7 @@ constexpr Architecture architectureRows[]{
         .features = OverlapsOtherwise | SpansRacks,
         .summary = "Each worker stores one shard of every layer, gathers a layer when it is needed "
                    "and frees it afterwards, as in FSDP.",
+        .advantage = {WinCondition::None, "Used to save memory."},
         .traffic = "(3-f)(w-1)/w W",
         .formula = "t_c + (w-1) ((3-f) W/(w B) + (3 G - 1) alpha)",
         .unit = "share",
@@ -95,6 +101,7 @@ constexpr Architecture architectureRows[]{
         .topology = Topology::Hypercube,
         .summary = "Pairs of workers exchange full-size partial sums, first 1 rank apart, then 2, "
                    "4 and so on.",
+        .advantage = {WinCondition::HighLatency, "Wins when latency is high."},
         .traffic = "log2(w) W",
         .formula = "t_c + log2(w) (W/B + alpha)",
         .unit = "sum",
@@ -110,6 +117,7 @@ constexpr Architecture architectureRows[]{
         .features = HalvesMessages,
         .summary = "Pairs of workers exchange half as much data in each reduce-scatter hop, then "
                    "twice as much in each allgather hop.",
+        .advantage = {WinCondition::HighLatency, "Wins when latency is high."},
         .traffic = "2(w-1)/w W",
         .formula = "t_c + 2(w-1) W/(w B) + 2 log2(w) alpha",
         .unit = "part",
@@ -125,6 +133,7 @@ constexpr Architecture architectureRows[]{
         .features = SpansRacks,
         .summary = "Each half of the gradient is reduced up its own tree and broadcast back down. "
                    "An inner node of one tree is a leaf of the other.",
+        .advantage = {WinCondition::HighLatency, "Wins when latency is high."},
         .traffic = "2 W",
         .formula = "t_c + 2 log2(w) alpha + (4 n + 3 log2(w) - 5) W/(2 n B)",
         .unit = "piece",
@@ -140,6 +149,8 @@ constexpr Architecture architectureRows[]{
         .features = OverlapsBuckets | SpansRacks | AllCrossRacks,
         .summary = "Each rack reduces its gradients over fast links, so only one chunk per worker "
                    "crosses the slow links between racks.",
+        .advantage
+        = {WinCondition::SlowUplinks, "Wins when few racks or nodes have slow links between them."},
         .traffic = "2(w-1)/w W",
         .formula = "t_c + 2(g-1) (W/(g B) + alpha) + 2(R-1) (W/(w B') + alpha')",
         .unit = "chunk",
@@ -155,6 +166,7 @@ constexpr Architecture architectureRows[]{
         .trigger = Trigger::First,
         .summary = "The first worker to finish starts the allreduce. The others contribute stale "
                    "gradients or zeros.",
+        .advantage = {WinCondition::Straggler, "Wins when some workers are slow."},
         .traffic = "2(w-1)/w W",
         .formula = "E[min t_c] + activation + 2(w-1) (W/(w B) + alpha)",
         .unit = "chunk",
@@ -170,6 +182,7 @@ constexpr Architecture architectureRows[]{
         .trigger = Trigger::Drawn,
         .summary = "A randomly chosen worker starts the allreduce once its gradient is ready. On "
                    "average, half the others are ready by then.",
+        .advantage = {WinCondition::Straggler, "Wins when some workers are slow."},
         .traffic = "2(w-1)/w W",
         .formula = "E[t_c] + activation + 2(w-1) (W/(w B) + alpha)",
         .unit = "chunk",
@@ -185,6 +198,7 @@ constexpr Architecture architectureRows[]{
         .trigger = Trigger::Quorum,
         .summary = "The allreduce starts when a quorum of workers is ready. The others contribute "
                    "stale gradients or zeros.",
+        .advantage = {WinCondition::Straggler, "Wins when some workers are slow."},
         .traffic = "2(w-1)/w W",
         .formula = "E[Q-th t_c] + activation + 2(w-1) (W/(w B) + alpha)",
         .unit = "chunk",
@@ -199,6 +213,7 @@ constexpr Architecture architectureRows[]{
         .topology = Topology::Star,
         .summary = "The server applies each gradient on arrival and returns its latest weights, so "
                    "workers do not wait for stragglers.",
+        .advantage = {WinCondition::Straggler, "Wins when some workers are slow."},
         .traffic = "W",
         .formula = "max(t_c + W/B + W/(S B) + 2 alpha + t_u, w max(W/(S B), t_u))",
         .unit = "shard",
@@ -214,6 +229,7 @@ constexpr Architecture architectureRows[]{
         .features = OverlapsOtherwise,
         .summary = "Each worker averages its weights with only one or two others and applies its "
                    "own gradient, so replicas differ slightly.",
+        .advantage = {WinCondition::HighLatency, "Wins when latency is high."},
         .traffic = "2 W",
         .formula = "t_c + 2 W/B + alpha",
         .unit = "weights",
@@ -229,6 +245,7 @@ constexpr Architecture architectureRows[]{
         .features = SpansRacks | UsesAllreduceTable,
         .summary = "Each worker trains its own replica for several steps; then a ring allreduce "
                    "averages the weights.",
+        .advantage = {WinCondition::LowBandwidth, "Wins when the network is slow."},
         .traffic = "2(w-1)/(w H) W",
         .formula = "t_c + 2(w-1) (W/(w B) + alpha)/H",
         .unit = "chunk",
@@ -244,6 +261,7 @@ constexpr Architecture architectureRows[]{
         .features = SpansRacks | AllCrossRacks | HasStages,
         .summary = "Each worker holds consecutive layers. Micro-batches flow forward through the "
                    "stages, and their gradients flow back.",
+        .advantage = {WinCondition::None, "Used to save memory, even over slow links."},
         .traffic = "2 v m A",
         .formula = "(m + p - 1) t_c/(m p) + 2(p-1) (A/B + alpha)",
         .unit = "micro-batch",
@@ -260,6 +278,7 @@ constexpr Architecture architectureRows[]{
         .summary
         = "Each worker holds a slice of every layer, as in Megatron-LM. Each pair of layers "
           "needs an allreduce in both passes.",
+        .advantage = {WinCondition::None, "Used to save memory, over fast links."},
         .traffic = "2(L-1)(t-1)/t A",
         .formula = "t_c/t + 2(L-1)(t-1) (A/(t B) + alpha)",
         .unit = "chunk",

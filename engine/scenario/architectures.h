@@ -47,6 +47,23 @@ struct SeriesStyle {
     std::array<double, 8> dashes{}; ///< dash and gap lengths in line widths, padded with zeros
 };
 
+/// The change of a setup that lets a technique win.
+enum class WinCondition : std::uint8_t {
+    None,
+    HighLatency,
+    LowBandwidth,
+    SlowUplinks,
+    Straggler,
+    VaryingTimes,
+    HideableTransfers
+};
+
+/// Why a technique is used.
+struct Advantage {
+    WinCondition condition = WinCondition::None;
+    std::string_view text; ///< one sentence: "Wins when latency is high."
+};
+
 /// The description of one architecture. Other code asks for these properties, not for the kind.
 struct Architecture {
     ArchitectureKind kind;
@@ -58,6 +75,7 @@ struct Architecture {
     unsigned features = 0;
     Trigger trigger = Trigger::None;
     std::string_view summary; ///< one or two sentences
+    Advantage advantage; ///< over referenceOf()
     std::string_view traffic; ///< payload per worker and step, in symbols: "2(w-1)/w W"
     std::string_view formula; ///< step time, in symbols
     std::string_view unit; ///< what one message carries: "chunk"
@@ -87,6 +105,10 @@ inline bool hasServers(ArchitectureKind kind) {
 /// Servers apply each gradient on arrival, so the workers have no common steps.
 inline bool updatesOnArrival(ArchitectureKind kind) {
     return familyOf(kind) == Family::AsyncServer;
+}
+/// The architecture that this one improves on. The ring is its own.
+inline ArchitectureKind referenceOf(ArchitectureKind kind) {
+    return updatesOnArrival(kind) ? ArchitectureKind::Ps : ArchitectureKind::Ring;
 }
 /// Workers apply their own gradients and exchange weights, so replicas differ.
 inline bool exchangesWeights(ArchitectureKind kind) {
