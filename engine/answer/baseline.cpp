@@ -26,14 +26,12 @@ struct BaselineText {
     Q_DECLARE_TR_FUNCTIONS(Baseline)
 };
 
-/// With the compression and overlap of `current`; none if that architecture cannot have them. In a
-/// timing study, the overlap counts as part of the architecture.
+/// With the compression and overlap of `current`; none if that architecture cannot have them.
 std::optional<ScenarioRequest> rivalRequest(
     ArchitectureKind kind, const ScenarioRequest& chosen, const Scenario& current) {
     const auto withSameOptions = [&current](Scenario other) {
         other.architecture.compression = current.architecture.compression;
-        if (supports(current, Capability::Training))
-            other.architecture.overlap = current.architecture.overlap;
+        other.architecture.overlap = current.architecture.overlap;
         return other;
     };
     ScenarioRequest undone = chosen.under(kind);
@@ -100,6 +98,12 @@ std::optional<ScenarioRequest> rivalOf(ArchitectureKind kind, const ComparedSetu
             && supports(setup.scenario, Capability::Reconfiguration)
         ? rivalRequest(kind, setup.request, setup.request.adapted().scenario)
         : std::nullopt;
+}
+
+/// None for the ring, and if the reference cannot have these settings or does not fit into memory.
+std::optional<ScenarioRequest> referenceRival(const ComparedSetup& setup) {
+    const auto rival = rivalOf(referenceOf(setup.scenario.architecture.kind), setup);
+    return rival && !memoryExcess(rival->adapted().scenario) ? rival : std::nullopt;
 }
 
 /// After a choice of training, the question is still what the architecture costs.
@@ -208,10 +212,9 @@ ComparedSetup afterChoice(const ComparedSetup& before, const ScenarioRequest& ch
         return alone;
     const Scenario current = chosen.adapted().scenario;
     const std::optional<ScenarioRequest> undone = withChoiceUndone(before.request, chosen, current);
-    // Without nodes, a hierarchical allreduce is a ring.
-    const std::optional<ScenarioRequest> rival = !undone && losesNodes(chosen, current)
-        ? rivalOf(ArchitectureKind::Ring, alone)
-        : keptRival(before, alone);
+    const std::optional<ScenarioRequest> rival
+        = before.request.architecture() != chosen.architecture() ? referenceRival(alone)
+                                                                 : keptRival(before, alone);
     return ComparedSetup(
         chosen, {rival ? rival : undone, undone, !undone.has_value(), before.choice.heldRival});
 }

@@ -43,8 +43,9 @@ struct ComparedSetup {
     }
 };
 
-/// The setup after one choice, against that choice undone. An earlier architecture gets the current
-/// model, cluster and global batch. A choice of training keeps a rival whose updates differ.
+/// The setup after one choice. A new architecture is compared with referenceOf() it, if possible,
+/// and anything else with that choice undone. Another architecture gets the current model, cluster
+/// and global batch. A choice of training keeps a rival whose updates differ.
 ComparedSetup afterChoice(const ComparedSetup& before, const ScenarioRequest& chosen);
 /// Such a change has no baseline, and releases the held rival.
 bool changesWorkload(const ScenarioRequest& before, const ScenarioRequest& chosen);
