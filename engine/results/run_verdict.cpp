@@ -184,8 +184,7 @@ public:
         , m_language(language) { }
 
     std::string text() const {
-        std::string all = sentences();
-        all.erase(0, all.find_first_not_of(' '));
+        std::string all = m_verdict.omitsMainCost ? std::string() : sentences();
         if (m_verdict.modelSeconds && m_verdict.kind != RunVerdict::Kind::Observed && !all.empty())
             all = phrase(InModel, {all});
         all += aboutModel() + aboutContributions() + aboutUnapplied() + aboutStaleness()
@@ -420,10 +419,12 @@ private:
         const std::string time = std::abs(saved) < negligibleCost * m_verdict.totalSeconds
             ? phrase(EagerEqual, {synchronous})
             : phrase(saved > 0 ? EagerSaves : EagerLoses, {seconds(std::abs(saved)), synchronous});
-        return (m_verdict.omitsMainCost ? "" : time) + aboutRemainingCost() + aboutSlowLinks();
+        return time + aboutRemainingCost() + aboutSlowLinks();
     }
 
     std::string aboutContributions() const {
+        if (m_verdict.omitsMainCost && m_verdict.staleShare + m_verdict.skippedShare == 0)
+            return {};
         return hasContributions(m_verdict) ? ' '
                 + phrase(
                     EagerGradients, {share(m_verdict.staleShare), share(m_verdict.skippedShare)})
@@ -442,9 +443,7 @@ private:
             return cost(Computation) + aboutStragglers();
         case RunVerdict::Kind::Stragglers:
         case RunVerdict::Kind::VaryingTimes:
-            return m_verdict.omitsMainCost
-                ? ""
-                : cost(byStragglers(OneStraggler, Stragglers, VaryingTimes));
+            return cost(byStragglers(OneStraggler, Stragglers, VaryingTimes));
         case RunVerdict::Kind::UnequalWork:
             return cost(UnequalWork) + aboutBusiestRank() + aboutStragglers();
         case RunVerdict::Kind::Loading:

@@ -52,7 +52,7 @@ struct RunVerdict {
     /// What the stragglers cost, if there are any and that is known; negative if they help.
     std::optional<double> stragglerSeconds;
     int stragglers = 0; ///< workers that are slower on average; 0 if times only vary
-    double serverLinkBusy = 0; ///< fraction of the time, for the busiest server
+    double serverLinkBusy = 0; ///< fraction of the time that the busiest sends or receives
     double staleShare = 0, skippedShare = 0; ///< of eager-SGD's contributions
     std::optional<double> neverAppliedShare; ///< of eager-SGD's gradients
     bool dropsGradients = false; ///< otherwise those were pending at the end
@@ -85,6 +85,7 @@ struct RunVerdict {
     struct PipelineCosts {
         double bubble = 0, communication = 0;
         std::optional<PipelineSchedule> schedule; ///< if all communication is between stages
+        double unevenSplit = 0; ///< the part of `bubble` in which stages wait for the slowest
     };
     std::optional<PipelineCosts> pipeline;
 
@@ -113,7 +114,11 @@ struct RunVerdict {
     enum class LinkCause : std::uint8_t { None, Latency, Jitter, Loss };
     LinkCause linkCause = LinkCause::None;
     std::optional<double> guessingAccuracy; ///< of a model that has learned nothing
-    /// The reader already has the stragglers' cost or eager-SGD's saving, whichever is the `kind`.
+    /// Asynchronous workers only wait for their own transfers, so more servers would gain little.
+    bool hasSpareServerCapacity = false;
+    /// Eager-SGD is faster than without stragglers, as late workers compute during the allreduce.
+    bool gainsFromLateWorkers = false;
+    /// The reader already has a cause, so the text names no cost. It may then be empty.
     bool omitsMainCost = false;
 };
 /// Every eager run ends with a few gradients pending. They are worth a mention from this share on.

@@ -23,6 +23,7 @@ struct TransformerStep {
     /// The exchange among the replicas over the passes that can hide it, on the stage where that is
     /// largest.
     double exchangeRatio = 0;
+    double unevenSplit = 0; ///< the seconds of `parts.bubble` in which stages wait for the slowest
 };
 
 /// The slowest stage runs all micro-batches, the others add the bubble, and the gradient exchange
