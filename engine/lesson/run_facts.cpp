@@ -4,6 +4,7 @@
 #include "engine/results/run_metrics.h"
 #include "engine/scenario/architectures.h"
 #include "engine/scenario/schema/nearest_name.h"
+#include "engine/scenario/transformer/transformer.h"
 #include "engine/scenario/transformer/transformer_memory.h"
 #include "engine/scenario/workload.h"
 #include "engine/theory/model.h"
@@ -59,7 +60,7 @@ std::vector<std::int64_t> roundsInTime(const RunResult& result) {
 }
 
 bool isTransformerFact(std::string_view name) {
-    return name.ends_with("_gib") || name == "mfu";
+    return name.ends_with("_gib") || name == "mfu" || name == "token_rate";
 }
 
 /// Of the fullest GPU.
@@ -140,6 +141,9 @@ double RunFacts::number(std::string_view name) const {
         return m_epochS;
     if (name == "step_s")
         return m_stepS;
+    if (name == "token_rate")
+        return static_cast<double>(globalBatch(m_scenario)) * transformerOf(m_scenario).sequence
+            / m_stepS;
     if (name == "mfu") {
         const theory::TransformerStep step = theory::transformerStep(m_scenario);
         return step.mfu * step.parts.total() / m_stepS;
@@ -213,7 +217,8 @@ std::string factFault(const std::string& run, const Scenario& scenario, std::str
         "memory", "rounds", "accuracy", "predicted.epoch_s", "predicted.exchange_s",
         "reported.epoch_s", "reported.exchange_s", "to_72_s", "on_time.0", "streak.0", "quorum",
         "samples", "step_s", "efficiency", "idle", "activations", "peak_microbatches", "mfu",
-        "memory_gib", "memory_high_gib", "weights_gib", "state_gib", "activations_gib", "gpu_gib"};
+        "memory_gib", "memory_high_gib", "weights_gib", "state_gib", "activations_gib", "gpu_gib",
+        "token_rate"};
     if (const int worker = workerIn(fact); worker >= 0)
         return worker < scenario.cluster.workers ? ""
                                                  : ofRun + "worker-" + std::to_string(worker) + '.';

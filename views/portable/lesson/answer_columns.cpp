@@ -172,6 +172,8 @@ QString factTitle(const std::string& fact) {
         return LessonText::tr("Step time");
     if (name.endsWith(QLatin1String("_gib")))
         return LessonText::tr("Memory per GPU");
+    if (name == QLatin1String("token_rate"))
+        return LessonText::tr("Tokens per second");
     if (name == QLatin1String("mfu"))
         return LessonText::tr("Model FLOPs utilization");
     if (name == QLatin1String("efficiency"))

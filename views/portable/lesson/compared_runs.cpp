@@ -153,6 +153,9 @@ QString controlWords(const Scenario& scenario, const std::vector<std::string>& p
             words += QCoreApplication::translate("Lesson", "Run tab");
         else if (path == "cluster.stragglers" || path == "architecture.quorum")
             words += settingText(path, scenario, NameStyle::Brief);
+        else if (path == "architecture.data_parallel" && replicaCount(scenario) > 1)
+            words
+                += QCoreApplication::translate("Lesson", "%1 replicas").arg(replicaCount(scenario));
         else if (const ScenarioField* field = scenarioField(QString::fromStdString(path)))
             words += field->valueText(scenario);
     return words.join('\n');

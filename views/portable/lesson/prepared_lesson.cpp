@@ -22,13 +22,13 @@ namespace ringside {
 
 namespace {
 
-/// One decimal, and below a second two digits: what is compared has the same unit, and a sum of
-/// milliseconds is no other kind of thing.
+/// One decimal, and below a second two digits, because students calculate in seconds. Times below
+/// 0.1 s are written as in the headline.
 QString secondsText(double seconds) {
     const double size = std::abs(seconds);
-    if (size > 0 && size < 0.01)
+    if (size > 0 && size < 0.0995)
         return durationText(seconds);
-    const int decimals = size >= 0.995 || size == 0 ? 1 : size >= 0.0995 ? 2 : 3;
+    const int decimals = size >= 0.995 || size == 0 ? 1 : 2;
     return QStringLiteral("%1 s").arg(QLocale().toString(seconds, 'f', decimals));
 }
 
