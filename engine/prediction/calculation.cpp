@@ -5,7 +5,10 @@
 #include "engine/scenario/architectures.h"
 #include "engine/scenario/cluster/compute_times.h"
 #include "engine/scenario/cluster/stragglers.h"
+#include "engine/scenario/partition/parallel_grid.h"
+#include "engine/scenario/presets/cluster_links.h"
 #include "engine/scenario/quantity_text.h"
+#include "engine/scenario/transformer/transformer_links.h"
 #include "engine/scenario/workload.h"
 #include "engine/theory/order_statistics.h"
 
@@ -244,6 +247,26 @@ private:
         return terms;
     }
 
+    void addTransformerLimits(std::vector<std::string>& sentences) const {
+        const ClusterSettings& cluster = m_scenario.cluster;
+        const GpuSettings gpu = cluster.gpu.value_or(GpuSettings());
+        const bool usesNetwork
+            = cluster.workers > (hasOneGpuPerNode(cluster) ? 1 : rackSize(m_scenario));
+        const double bitsPerS = 8 * TransformerLinks(m_scenario).between.bytesPerS * gpu.slowdown;
+        if (usesNetwork && !gpu.linkEfficiency
+            && !isNearlyEqual(bitsPerS, networkSpeed(cluster).bandwidthBitsPerS))
+            sentences.push_back(
+                m_language.phrase("Each network link delivers %1 Gbit/s: Ethernet and "
+                                  "InfiniBand share one fitted efficiency.",
+                    {count(bitsPerS / gpu.slowdown / 1e9)}));
+        const ParallelGrid grid = gridOf(m_scenario);
+        if (std::max(replicaCount(m_scenario), grid.tensorRanks) > 2
+            && withoutStragglers(m_scenario) != m_scenario)
+            sentences.push_back(m_language.phrase(
+                "Each collective is modelled as one message between neighbours, so GPUs can drift "
+                "further apart in the timeline than real ones would."));
+    }
+
     void writeRemark(bool hasTerms) {
         std::vector<std::string> sentences;
         if (m_estimate.phases > 1)
@@ -259,6 +282,8 @@ private:
                 m_language.phrase("These are the median worker's times, %1.", {source}));
         if (m_scenario.architecture.compression != Compression::None)
             sentences.push_back(compressionAssumption(m_language));
+        if (supports(m_scenario, Capability::GpuCosts))
+            addTransformerLimits(sentences);
         for (const std::string& sentence : sentences)
             m_result.remark += (m_result.remark.empty() ? "" : " ") + sentence;
     }

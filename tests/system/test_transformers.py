@@ -101,6 +101,12 @@ class TransformersTest(unittest.TestCase):
         row, = self.json("predict", "qwen.json", "--kind", "sharded")["rows"]
         self.assertAlmostEqual(row["step_s"] / 13.2, 1, delta=0.25)
 
+    def test_a_measured_link_rate_is_not_discounted_again(self):
+        for network in "ethernet-100-nccl", "infiniband-100":
+            row, = self.json("predict", "llama-3-8b", "--kind", "sharded", "--set", "workers=16", "--network", network,
+                             "--terms")["rows"]
+            self.assertIn("delivers 40 Gbit/s", row["calculation"]["remark"])
+
     def test_import_keeps_its_input(self):
         self.cli("import", "model", "--to", "model/config.json", fails=True)
         self.assertEqual(json.loads(Path("model/config.json").read_text()), LLAMA)

@@ -5,7 +5,6 @@
 #include "engine/scenario/presets/cluster_links.h"
 
 #include <algorithm>
-#include <cmath>
 
 namespace ringside {
 
@@ -14,13 +13,12 @@ namespace {
 constexpr double interconnectEfficiency = 0.69, networkEfficiency = 0.40;
 constexpr double networkHopSeconds = 40e-6;
 
-/// A slow network is filled by any software. The fitted efficiency holds for fast ones.
+/// The fitted efficiency holds for fast networks. A slower one delivers its payload rate, up to
+/// what the slowest fast one delivers.
 double networkBitsPerS(double payload) {
-    constexpr double slow = 25e9, fast = 100e9;
-    if (const double nominal = linkClassBandwidth(clusterNetworks(), payload); nominal >= fast)
-        return networkEfficiency * nominal;
-    return std::min(
-        payload, std::lerp(slow, networkEfficiency * fast, (payload - slow) / (fast - slow)));
+    constexpr double fast = 100e9;
+    return std::min(payload,
+        networkEfficiency * std::max(fast, linkClassBandwidth(clusterNetworks(), payload)));
 }
 
 EffectiveLink effectiveLink(const LinkSpeed& speed, bool isNetwork, const GpuSettings& gpu) {

@@ -214,7 +214,7 @@ private slots:
             QVERIFY(links.inside.bytesPerS >= inside && links.between.bytesPerS >= between);
             inside = links.inside.bytesPerS;
             between = links.between.bytesPerS;
-            QVERIFY(rate > 25e9 || 8 * between == rate);
+            QVERIFY(rate > 40e9 || 8 * between == rate);
             QVERIFY(8 * std::max(inside, between) <= rate);
         }
     }
