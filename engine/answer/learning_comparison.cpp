@@ -93,7 +93,8 @@ std::map<SeedCounts, double> bootstrapSamples(std::size_t seeds) {
     return samples;
 }
 
-/// Clear if the factor exceeds 15 %, and its 90 % bootstrap interval excludes 1.
+/// Clear if the factor exceeds 15 %, and fewer than 5 % of the resampled seeds reverse the order.
+/// This is no confidence level: with five seeds, the bootstrap underestimates the variance.
 PriceVerdict rankTimes(
     const PricePair<SeededRuns>& runs, const QualityScale& scale, double speedup) {
     constexpr double notableFactor = 1.15, tailProbability = 0.05;

@@ -35,6 +35,8 @@ constexpr double notablySlower = 1.25;
 constexpr double notableCost = 0.02;
 /// From this fraction on, slow links are named beside the verdict's main statement.
 constexpr double notableLinkCost = 0.1;
+/// A smaller gain may come from the random compute times of a short run.
+constexpr double notableGain = 0.05;
 
 double lowerMedianOf(std::vector<double> values) {
     if (values.empty())
@@ -93,6 +95,14 @@ void noteLateGradients(RunVerdict& verdict, const PhaseTotals& totals) {
 Scenario withNormalLinks(Scenario scenario, const std::vector<Rank>& nodes) {
     removeSlowLinks(scenario, [&](Rank node) { return std::ranges::count(nodes, node) > 0; });
     return scenario;
+}
+
+/// None unless the servers are asynchronous, and more of them can be added.
+std::optional<Scenario> withTwiceTheServers(Scenario scenario) {
+    scenario.architecture.servers *= 2;
+    return updatesOnArrival(scenario.architecture.kind) && validate(scenario).empty()
+        ? std::optional(scenario)
+        : std::nullopt;
 }
 
 } // namespace
@@ -278,6 +288,8 @@ bool PhaseAnalysis::findEagerSaving(RunVerdict& verdict) const {
         verdict.remainingSeconds = rest.costSeconds;
         verdict.stragglers = rest.stragglers;
         verdict.linkCause = rest.linkCause;
+        verdict.gainsFromLateWorkers = m_totals.stale > 0
+            && rest.stragglerSeconds.value_or(0) < -notableGain * stepSeconds();
     }
     return true;
 }
@@ -362,8 +374,7 @@ bool PhaseAnalysis::findLargestCost(RunVerdict& verdict) const {
     verdict.kind = kind;
     verdict.costSeconds
         = kind == Kind::Computation ? verdict.computeShare * stepSeconds() : largest;
-    if (kind == Kind::Bubble && !verdict.script)
-        noteUnevenSplit(verdict);
+    noteUnevenSplit(verdict);
     if (kind == Kind::Communication && !verdict.script)
         verdict.linkCause = linkCause(largest);
     if (kind == Kind::Communication && noteSlowLinks(verdict, verdict.costSeconds / 2)) {
@@ -406,9 +417,19 @@ bool PhaseAnalysis::noteSlowLinks(RunVerdict& verdict, double leastSeconds) cons
 }
 
 void PhaseAnalysis::noteUnevenSplit(RunVerdict& verdict) const {
-    const std::vector<double> loads = workerLoads(m_scenario);
+    if (!verdict.pipeline)
+        return;
+    const std::vector<double> loads = workerLoads(m_normal);
     const auto largest = std::ranges::max_element(loads);
-    if (const double factor = *largest / lowerMedianOf(loads); factor >= notablySlower) {
+    const double seconds = (*largest - averageOf(loads))
+        * ComputeTimes(m_normal, m_context.run.calibratedComputeS).meanSeconds();
+    const double fraction = std::min(seconds / stepSeconds(), verdict.pipeline->bubble);
+    if (fraction < notableCost)
+        return;
+    verdict.pipeline->unevenSplit = fraction;
+    constexpr double visibleFactor = 1.05; // with one decimal
+    if (const double factor = *largest / lowerMedianOf(loads);
+        verdict.kind == RunVerdict::Kind::Bubble && factor >= visibleFactor) {
         verdict.slowest = static_cast<Rank>(largest - loads.begin());
         verdict.slowestFactor = factor;
     }
@@ -477,6 +498,11 @@ RunVerdict PhaseAnalysis::verdict() const {
             noteBusyCores(verdict);
         noteAwaitedWorker(verdict);
     }
+    // The busy time counts both directions, which asynchronous workers use at the same time.
+    if (const auto more = withTwiceTheServers(m_scenario);
+        more && verdict.kind == RunVerdict::Kind::Communication)
+        verdict.hasSpareServerCapacity
+            = savingOf(*more).value_or(INFINITY) < notableGain * stepSeconds();
     const RunRow& run = m_context.run;
     const double steps = verdict.unit == RunVerdict::Unit::PerStep
         ? (isFederated(m_scenario.architecture) ? m_scenario.architecture.stepsPerRound : 1)

@@ -86,6 +86,12 @@ enum class VerdictPhrase : std::uint8_t {
     InModel,
     SlowerThanModel,
     SlowLinksOfAdd,
+    LoneWorker,
+    OnlyComputation,
+    OwnTransfers,
+    LateWorkersOverlap,
+    UnevenSplitAdds,
+    BusiestStage,
     Count
 };
 
@@ -123,7 +129,7 @@ constexpr std::array<const char*, static_cast<std::size_t>(VerdictPhrase::Count)
     "A server's link is busy %3 of the time, and communication costs %1 of %2.",
     "Server updates cost %1 of %2.",
     "The pipeline bubble costs %1 of %2.",
-    "The split is uneven: %1 computes %2× as long as the median.",
+    "The uneven split costs %1 of %2.",
     "Eager-SGD saves %1 of a synchronous run's %2.",
     "Eager-SGD adds %1 to a synchronous run's %2.",
     "Eager-SGD saves nothing of a synchronous run's %1.",
@@ -164,7 +170,12 @@ constexpr std::array<const char*, static_cast<std::size_t>(VerdictPhrase::Count)
     "In the model: %1",
     "The run is %1 slower than the model.",
     "The slow links of %2 cost %1.",
-
+    "A single worker only computes (%2).",
+    "Nearly all of the %2 is computation.",
+    "Communication costs %1 of %2, as each worker waits for its own upload and download.",
+    "Unequal compute times help here: late workers compute during the allreduce.",
+    "The uneven split adds %1.",
+    "The slowest stage (%1) computes %2× as long as the median.",
 };
 
 /// Differences below this fraction of the time are within the error of the extrapolation.
@@ -187,6 +198,8 @@ public:
         std::string all = m_verdict.omitsMainCost ? std::string() : sentences();
         if (m_verdict.modelSeconds && m_verdict.kind != RunVerdict::Kind::Observed && !all.empty())
             all = phrase(InModel, {all});
+        if (m_verdict.gainsFromLateWorkers)
+            all += ' ' + phrase(LateWorkersOverlap);
         all += aboutModel() + aboutContributions() + aboutUnapplied() + aboutStaleness()
             + aboutEarlierCost();
         all.erase(0, all.find_first_not_of(' '));
@@ -247,6 +260,31 @@ private:
                 {seconds(*m_verdict.stragglerSeconds)});
     }
 
+    VerdictPhrase computation() const {
+        if (constexpr double nearlyAll = 0.97; m_verdict.costSeconds < nearlyAll * total())
+            return Computation;
+        return m_verdict.workers + m_verdict.servers == 1 && !m_verdict.script ? LoneWorker
+                                                                               : OnlyComputation;
+    }
+
+    /// A pipeline's idle time: filling and draining, and waiting for the slowest stage.
+    std::string idleStages(double idleSeconds, bool isMainCost) const {
+        const RunVerdict::PipelineCosts costs
+            = m_verdict.pipeline.value_or(RunVerdict::PipelineCosts());
+        const auto sentence = [&](VerdictPhrase which, double fraction) {
+            return phrase(which, {seconds(fraction * idleSeconds), perUnit(total())});
+        };
+        if (costs.unevenSplit <= 0)
+            return sentence(isMainCost ? Bubble : BubbleAdds, 1);
+        const double uneven = costs.unevenSplit / costs.bubble;
+        if (uneven > 0.5)
+            return sentence(isMainCost ? UnevenSplit : UnevenSplitAdds, uneven)
+                + (isMainCost ? aboutSlowest(BusiestStage) : "") + ' '
+                + sentence(BubbleAdds, 1 - uneven);
+        return sentence(isMainCost ? Bubble : BubbleAdds, 1 - uneven) + ' '
+            + sentence(UnevenSplitAdds, uneven);
+    }
+
     /// The smaller of a pipeline's two costs, and why its schedule exposes the transfers or not.
     std::string aboutPipeline() const {
         if (!m_verdict.pipeline || m_verdict.pipeline->communication < negligibleCost)
@@ -256,7 +294,7 @@ private:
             + (m_verdict.kind == RunVerdict::Kind::Bubble
                     ? phrase(
                         CommunicationAdds, {seconds(costs.communication * m_verdict.totalSeconds)})
-                    : phrase(BubbleAdds, {seconds(costs.bubble * m_verdict.totalSeconds)}));
+                    : idleStages(costs.bubble * m_verdict.totalSeconds, false));
         if (costs.schedule == PipelineSchedule::GPipe
             || costs.schedule == PipelineSchedule::OneFOneB)
             text += ' '
@@ -395,6 +433,7 @@ private:
 
     VerdictPhrase communication() const {
         const VerdictPhrase plain = m_verdict.serverLinkBusy < 0.5 ? Communication
+            : m_verdict.hasSpareServerCapacity                     ? OwnTransfers
             : m_verdict.servers == 1                               ? OnlyServerLink
                                                                    : ServerLink;
         return std::array{plain, MostlyLatency, MostlyJitter,
@@ -440,7 +479,7 @@ private:
         case RunVerdict::Kind::Observed:
             return observed();
         case RunVerdict::Kind::Computation:
-            return cost(Computation) + aboutStragglers();
+            return cost(computation()) + aboutStragglers();
         case RunVerdict::Kind::Stragglers:
         case RunVerdict::Kind::VaryingTimes:
             return cost(byStragglers(OneStraggler, Stragglers, VaryingTimes));
@@ -457,7 +496,7 @@ private:
         case RunVerdict::Kind::ServerUpdates:
             return cost(ServerUpdates) + aboutStragglers();
         case RunVerdict::Kind::Bubble:
-            return cost(m_verdict.script ? ScriptBubble : Bubble) + aboutSlowest(UnevenSplit)
+            return (m_verdict.script ? cost(ScriptBubble) : idleStages(m_verdict.costSeconds, true))
                 + aboutPipeline() + aboutBusiestRank() + aboutStragglers();
         case RunVerdict::Kind::EagerSaving:
             return eager();

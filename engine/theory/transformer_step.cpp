@@ -98,10 +98,12 @@ Corrected transformerEpoch(const Constants& c) {
         "the passes and the update, as a mean of the stages", parts.compute);
     add(Part::Compute, TermRole::Recomputation, "K t_r",
         "forward passes that are repeated to save memory", parts.recomputation);
+    const double uneven = c.transformer->step.unevenSplit;
+    add(Part::Wait, TermRole::UnevenSplit, "K (t_max - t_c)",
+        "the model is split unevenly, and the busiest worker computes for t_max per step", uneven);
     add(Part::Wait, TermRole::Bubble, "K t_idle",
-        "pipeline bubble: stages wait while the pipeline fills and drains, and for the slowest "
-        "stage",
-        parts.bubble);
+        "pipeline bubble: stages are idle while the pipeline fills and drains",
+        parts.bubble - uneven);
     add(Part::Communication, TermRole::TensorAllreduces, "K t_ar",
         "tensor allreduces lengthen the passes on the critical path", parts.tensor);
     add(Part::Communication, TermRole::StageMessages, "K t_pp",
@@ -142,7 +144,7 @@ TransformerStep transformerStep(const Scenario& scenario) {
     const ParallelGrid& grid = costs.grid;
     StepParts slowest, mean;
     StageTimes last;
-    double allStages = 0, exchangeRatio = 0;
+    double allStages = 0, exchangeRatio = 0, unevenSplit = 0;
     for (int stage = 0; stage < grid.stages; ++stage) {
         const StageTimes times = stageTimes(costs, links, stage, scenario);
         allStages += times.microbatch.total() - times.microbatch.data
@@ -163,12 +165,14 @@ TransformerStep transformerStep(const Scenario& scenario) {
     if (grid.stages > 1) {
         const double fillAndDrain = std::max(0.0, allStages - slowest.total()) / grid.virtualStages
             / (grid.schedule == PipelineSchedule::ZeroBubbleH1 ? 3 : 1);
-        parts.bubble = fillAndDrain + m * (slowest.total() - slowest.data - mean.total());
+        unevenSplit = m * (slowest.total() - slowest.data - mean.total());
+        parts.bubble = fillAndDrain + unevenSplit;
         parts.pipeline = stageMessageSeconds(
             grid, links.stages, costs.messageBytes / grid.tensorRanks, m * slowest.total());
     }
     const double peakFlops = scenario.cluster.gpu.value_or(GpuSettings()).flops * grid.workers();
-    return {parts, costs.stepFlops / peakFlops / parts.total(), exchangeRatio};
+    return {parts, costs.stepFlops / peakFlops / parts.total(), exchangeRatio,
+        std::max(0.0, unevenSplit)};
 }
 
 Scenario withMeasuredStep(Scenario scenario, double seconds, double estimatedSeconds) {

@@ -207,11 +207,46 @@ private slots:
         COMPARE_WITHIN(verdict.costSeconds / verdict.totalSeconds, 3.0 / 8, 1e-3);
     }
 
+    /// The first of two stages has 95 % of the work, which no number of micro-batches changes.
+    void anUnevenSplitIsNotCalledABubble() {
+        Scenario scenario = analysedScenario(ArchitectureKind::Ring);
+        scenario.architecture.kind = ArchitectureKind::Pipeline;
+        scenario.architecture.microbatches = 25;
+        scenario.cluster.workers = 2;
+        const RunVerdict verdict = verdictIn(analysed(onInstantLinks(scenario)));
+        const auto costs = verdict.pipeline.value_or(RunVerdict::PipelineCosts());
+        QVERIFY(costs.bubble - costs.unevenSplit < 1.0 / 26);
+        QVERIFY(verdictText(verdict).starts_with("The uneven split costs"));
+    }
+
+    void anAsynchronousServerIsBusyOnlyIfASecondOneHelps() {
+        Scenario scenario = analysedScenario(ArchitectureKind::PsAsync);
+        QVERIFY(verdictText(verdictIn(analysed(scenario))).starts_with("Communication costs"));
+        scenario.cluster.workers = 16;
+        QVERIFY(
+            verdictText(verdictIn(analysed(scenario))).starts_with("The server's link is busy"));
+    }
+
+    void lateWorkersHelpOnlyIfTheAllreduceTakesTime() {
+        const Scenario scenario = withSettings(analysedScenario(ArchitectureKind::EagerSolo),
+            {"workers=8",
+                R"(cluster.compute={"kind": "uniform", "low_s": 0.005, "high_s": 0.035})"});
+        QVERIFY(verdictIn(analysed(scenario)).gainsFromLateWorkers);
+        QVERIFY(!verdictIn(analysed(onInstantLinks(scenario))).gainsFromLateWorkers);
+    }
+
+    void aReaderWhoHasACauseGetsOnlyTheSideEffects() {
+        RunVerdict verdict{.kind = VerdictKind::EagerSaving, .omitsMainCost = true};
+        QCOMPARE(verdictText(verdict), "");
+        verdict.staleShare = 0.5;
+        QCOMPARE(verdictText(verdict), "Of all contributions, 50 % are stale and 0 % are skipped.");
+    }
+
     void aLoneWorkerIsNoStraggler() {
         Scenario scenario = analysedScenario(ArchitectureKind::Ring, {{.worker = 0, .factor = 2}});
         scenario.cluster.workers = 1;
-        QCOMPARE(
-            verdictText(verdictIn(analysed(scenario))), "Computation takes 8 s of 8 s per epoch.");
+        QCOMPARE(verdictText(verdictIn(analysed(scenario))),
+            "A single worker only computes (8 s per epoch).");
     }
 
     void aTinyStragglerHasATinyShare() {

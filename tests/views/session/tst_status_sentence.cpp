@@ -49,8 +49,8 @@ private slots:
         scenario.architecture.microbatches = 5;
         scenario.cluster.workers = 2;
         const QString sentence = sentenceAfter(scenario);
-        QVERIFY2(sentence.startsWith("The pipeline bubble costs")
-                && sentence.contains("The split is uneven: worker 0 computes"),
+        QVERIFY2(sentence.startsWith("The uneven split costs")
+                && sentence.contains("The slowest stage (worker 0) computes"),
             qPrintable(sentence));
     }
 
