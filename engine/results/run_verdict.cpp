@@ -279,8 +279,10 @@ private:
         const double uneven = costs.unevenSplit / costs.bubble;
         if (uneven > 0.5)
             return sentence(isMainCost ? UnevenSplit : UnevenSplitAdds, uneven)
-                + (isMainCost ? aboutSlowest(BusiestStage) : "") + ' '
-                + sentence(BubbleAdds, 1 - uneven);
+                + (isMainCost ? aboutSlowest(BusiestStage) : "")
+                + (costs.bubble - costs.unevenSplit < negligibleCost
+                        ? ""
+                        : ' ' + sentence(BubbleAdds, 1 - uneven));
         return sentence(isMainCost ? Bubble : BubbleAdds, 1 - uneven) + ' '
             + sentence(UnevenSplitAdds, uneven);
     }

@@ -207,7 +207,7 @@ private slots:
         COMPARE_WITHIN(verdict.costSeconds / verdict.totalSeconds, 3.0 / 8, 1e-3);
     }
 
-    /// The first of two stages has 95 % of the work, which no number of micro-batches changes.
+    /// The first of two stages has most of the work, which no number of micro-batches changes.
     void anUnevenSplitIsNotCalledABubble() {
         Scenario scenario = analysedScenario(ArchitectureKind::Ring);
         scenario.architecture.kind = ArchitectureKind::Pipeline;
