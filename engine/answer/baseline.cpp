@@ -5,12 +5,14 @@
 #include "engine/scenario/architectures.h"
 #include "engine/scenario/code/python_code.h"
 #include "engine/scenario/presets/cluster_links.h"
+#include "engine/scenario/transformer/transformer.h"
 #include "engine/scenario/transformer/transformer_memory.h"
 #include "engine/scenario/workload.h"
 #include "engine/setup/adjusted_setup.h"
 #include "engine/setup/choices.h"
 #include "engine/setup/layout_table.h"
 #include "engine/setup/result_names.h"
+#include "engine/setup/setting_text.h"
 #include "engine/words/catalog_words.h"
 #include "engine/words/number_text.h"
 
@@ -26,12 +28,15 @@ struct BaselineText {
     Q_DECLARE_TR_FUNCTIONS(Baseline)
 };
 
-/// With the compression and overlap of `current`; none if that architecture cannot have them.
+/// With the compression and overlap of `current`; none if that architecture cannot have them. In a
+/// timing study, a rival may lack the overlap, which caveatText() then says.
 std::optional<ScenarioRequest> rivalRequest(
     ArchitectureKind kind, const ScenarioRequest& chosen, const Scenario& current) {
     const auto withSameOptions = [&current](Scenario other) {
         other.architecture.compression = current.architecture.compression;
-        other.architecture.overlap = current.architecture.overlap;
+        if (supports(current, Capability::Training)
+            || other.architecture.overlap > current.architecture.overlap)
+            other.architecture.overlap = current.architecture.overlap;
         return other;
     };
     ScenarioRequest undone = chosen.under(kind);
@@ -46,9 +51,16 @@ std::optional<ScenarioRequest> rivalRequest(
 }
 
 /// An entry of the training list can change both the optimizer and the split of the data. The
-/// baseline then differs only in the split.
+/// baseline then differs only in the split. A choice that rules out overlap ends it for both.
 ScenarioRequest withSettingUndone(
     const ScenarioRequest& before, const ScenarioRequest& chosen, const Scenario& current) {
+    if (const Scenario earlier = before.adapted().scenario;
+        earlier.architecture.overlap > current.architecture.overlap
+        && before.scenario().architecture.overlap == chosen.scenario().architecture.overlap) {
+        Scenario plain = earlier;
+        plain.architecture.overlap = current.architecture.overlap;
+        return before.withEdit(earlier, plain);
+    }
     Scenario other = current;
     other.data.deal = before.scenario().data.deal;
     return other.data == current.data || before.scenario().training == chosen.scenario().training
@@ -94,6 +106,11 @@ std::optional<Baseline> baselineOf(
 }
 
 std::optional<ScenarioRequest> rivalOf(ArchitectureKind kind, const ComparedSetup& setup) {
+    // Split as it is, a shallow MLP would rank them differently than choosing that architecture
+    // does.
+    if (splitsModel(kind)
+        && setup.request.withArchitecture(kind).scenario().model != setup.request.scenario().model)
+        return std::nullopt;
     return kind != setup.scenario.architecture.kind
             && supports(setup.scenario, Capability::Reconfiguration)
         ? rivalRequest(kind, setup.request, setup.request.adapted().scenario)
@@ -158,6 +175,37 @@ bool losesNodes(const ScenarioRequest& request, const Scenario& adapted) {
     return request.scenario().cluster.gpusPerNode > 1 && !adapted.cluster.gpusPerNode;
 }
 
+/// What the lists do not show, but the result depends on. Only the most important, to fit one line.
+QString caveatText(const ComparedSetup& setup) {
+    constexpr int maxValidatedShards = 256;
+    const Scenario& own = setup.scenario;
+    const Scenario& other = setup.baseline ? setup.baseline->scenario : own;
+    const ArchitectureSettings &ours = own.architecture, &theirs = other.architecture;
+    if (memoryExcess(own))
+        return {};
+    if (differInUnusedNetwork(other, own))
+        return BaselineText::tr("All workers share one node, so they do not use the network.");
+    if (losesNodes(setup.request, own) && hasServers(ours.kind))
+        return BaselineText::tr(
+            "Summing within each node first would divide the server traffic by %1.")
+            .arg(setup.request.scenario().cluster.gpusPerNode.value_or(1));
+    if (losesNodes(setup.request, own) && ours.kind != theirs.kind)
+        return BaselineText::tr("Here each GPU has its own network link, also in the baseline.");
+    if (ours.overlap != Overlap::None && theirs.overlap == Overlap::None
+        && (ours.kind != theirs.kind || ours.zeroStage != theirs.zeroStage))
+        return BaselineText::tr("The baseline does not overlap communication.");
+    if (supports(own, Capability::GpuCosts) && zeroStageOf(own) == 3
+        && own.cluster.workers > maxValidatedShards)
+        return BaselineText::tr("The ZeRO-3 estimate is optimistic above %1 GPUs.")
+            .arg(maxValidatedShards);
+    if (own.training.recompute == Recompute::Full
+        && setup.request.scenario().training.recompute != Recompute::Full)
+        return BaselineText::tr("Activations are recomputed to save memory.");
+    if (own.cluster.gpusPerNode && own.cluster.workers > 1 && rackCount(own.cluster) == 1)
+        return BaselineText::tr("All workers share one node.");
+    return {};
+}
+
 /// Empty unless one MLP sends gradients of two sizes, as What if allows.
 QString gradientDifference(const Scenario& baseline, const Scenario& current) {
     if (!supports(baseline, Capability::Training) || baseline.model != current.model
@@ -177,20 +225,18 @@ ComparedSetup::ComparedSetup(ScenarioRequest asked, BaselineChoice wanted)
     clearPlans(scenario);
     if (choice.heldRival)
         baseline = baselineOf(rivalOf(*choice.heldRival, *this), scenario);
-    if (baseline) {
+    const bool isHeld = baseline.has_value();
+    if (baseline)
         baseline->isHeld = true;
-        return;
-    }
-    baseline = baselineOf(choice.chosen, scenario);
-    if (choice.heldRival && choice.heldRival != scenario.architecture.kind)
+    else
+        baseline = baselineOf(choice.chosen, scenario);
+    if (!isHeld && choice.heldRival && choice.heldRival != scenario.architecture.kind)
         note = BaselineText::tr("%1 cannot have these settings, so it is not the baseline.")
                    .arg(heldRivalName(*choice.heldRival));
-    else if (baseline && differInUnusedNetwork(baseline->scenario, scenario))
-        note = BaselineText::tr("All workers share one node, so they do not use the network.");
-    else if (baseline && choice.isUndoImpossible && losesNodes(request, scenario))
-        note = BaselineText::tr("Here each GPU has its own network link, also in the baseline.");
     else if (!baseline && choice.isUndoImpossible)
         note = BaselineText::tr("Undoing the last change alone gives no fair baseline.");
+    else
+        note = caveatText(*this);
 }
 
 ComparedSetup ComparedSetup::holding(std::optional<ArchitectureKind> rival) const {
@@ -278,8 +324,13 @@ QString baselineName(const Scenario& baseline, const Scenario& current) {
         options.ignored.insert("training.steps");
     if (differInUnusedNetwork(baseline, current))
         return QCoreApplication::translate("Tried", "with %1").arg(networkName(baseline));
+    if (isSetting && !baseline.cluster.emulate && current.cluster.emulate)
+        return BaselineText::tr("without emulation");
     const ResultNames names = nameResults(std::vector{baseline, current}, options);
     QStringList parts = names.differences[0];
+    if (baseline.cluster.gpu && baseline.cluster.gpu->slowdown == 1)
+        std::ranges::replace(parts, labelledSettingText("cluster.gpu.slowdown", baseline, false),
+            BaselineText::tr("no slowdown"));
     if (!gradient.isEmpty())
         parts << gradient;
     if (isSetting && !parts.isEmpty())
@@ -288,6 +339,11 @@ QString baselineName(const Scenario& baseline, const Scenario& current) {
     if (kind == ArchitectureKind::Ps && hasServers(current.architecture.kind) && parts.size() == 1)
         return BaselineText::tr("the synchronous server");
     QString name = names.names.first();
+    if (kind == ArchitectureKind::Ps
+        && name == settingText("architecture.servers", baseline, NameStyle::Brief))
+        name = baseline.architecture.servers == 1
+            ? architectureName(kind)
+            : architectureName(kind) + QStringLiteral(", ") + name;
     for (const QString& needed : {requirementText(baseline), requirementText(current)})
         if (!needed.isEmpty() && !name.contains(needed) && baseline.model == current.model
             && haveSameRacks(baseline, current))

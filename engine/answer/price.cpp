@@ -4,6 +4,7 @@
 #include "engine/answer/what_if_result.h"
 #include "engine/scenario/adaptation/adaptation.h"
 #include "engine/scenario/adaptation/equal_work.h"
+#include "engine/scenario/adaptation/scenario_request.h"
 #include "engine/scenario/architectures.h"
 #include "engine/scenario/equivalence.h"
 #include "engine/scenario/sample_count.h"
@@ -27,6 +28,33 @@ namespace {
 struct PriceText {
     Q_DECLARE_TR_FUNCTIONS(Price)
 };
+
+constexpr double notableMemoryChange = 0.1;
+
+bool differOnlyInGlobalBatch(Scenario baseline, const Scenario& current) {
+    if (globalBatch(baseline) == globalBatch(current))
+        return false;
+    for (const char* path :
+        {"cluster.workers", "cluster.compute", "training.batch", "training.accumulation_steps",
+            "architecture.data_parallel", "architecture.microbatches"})
+        copySetting(path, current, baseline);
+    return makeSameUpdates(baseline, current) || haveSameSettings(baseline, current);
+}
+
+/// Sharding and splitting exist to save memory, so that comes before what is said about `updates`.
+QString withMemorySaving(
+    const QString& updates, const Scenario& baseline, const Scenario& current) {
+    const ArchitectureKind kind = current.architecture.kind;
+    const QString memory
+        = (shardsState(kind) || splitsModel(kind)) && baseline.architecture != current.architecture
+        ? memoryPriceText(baseline, current)
+        : QString();
+    return !memory.isEmpty()
+            && peakWorkerMemory(current).total()
+                < (1 - notableMemoryChange) * peakWorkerMemory(baseline).total()
+        ? memory + u' ' + updates
+        : updates;
+}
 
 std::int64_t samplesTrained(const Scenario& scenario) {
     return totalSteps(scenario, assumedSampleCount(scenario)) * globalBatch(scenario);
@@ -179,12 +207,16 @@ PricePlan planPrice(const Scenario& baseline, const Scenario& current) {
                 .racks = one.cluster.racks,
                 .compute = {.kind = ComputeKind::Fixed, .seconds = 1}};
     plan.runs = {SeededRuns{trained[0]}, SeededRuns{trained[1]}};
-    plan.text = plan.hasSameUpdates || memoryExcess(baseline) || memoryExcess(current)
-        ? memoryPriceText(baseline, current)
-        : std::ranges::all_of(trained, hasTimingFreeUpdates)
+    const QString updates = std::ranges::all_of(trained, hasTimingFreeUpdates)
             || baseline.cluster.gradientBits != current.cluster.gradientBits
         ? PriceText::tr("The weight updates differ.")
         : PriceText::tr("The weight updates differ when gradients are late.");
+    const bool isAboutMemory = plan.hasSameUpdates || memoryExcess(baseline)
+        || memoryExcess(current)
+        || (!supports(current, Capability::Training)
+            && differOnlyInGlobalBatch(trained[0], trained[1]));
+    plan.text = isAboutMemory ? memoryPriceText(baseline, current)
+                              : withMemorySaving(updates, baseline, current);
     return plan;
 }
 
@@ -228,13 +260,13 @@ PriceLine learningPrice(const PricePair<SeededRuns>& runs, bool hasTimes, std::s
                 : PriceText::tr("Provisional, with %1 of 5 seeds: accuracy %2 against %3 …"))
                     .arg(QString::number(seeds), qualityText(own, learning.finalQuality[1]),
                         qualityText(own, learning.finalQuality[0]))};
-    return {.text
-        = QStringLiteral("%1 (%2).").arg(learningFinding(learning, own), learningRatesText(runs)),
+    const QString finding
+        = QStringLiteral("%1 (%2).").arg(learningFinding(learning, own), learningRatesText(runs));
+    return {.text = withMemorySaving(finding, baseline.scenario, own),
         .explanation = learningMethodText(runs, learning)};
 }
 
 QString memoryPriceText(const Scenario& baseline, const Scenario& current) {
-    constexpr double notableChange = 0.1;
     if (!supports(baseline, Capability::Memory) || !supports(current, Capability::Memory))
         return {};
     const double own = peakWorkerMemory(current).total(),
@@ -242,7 +274,7 @@ QString memoryPriceText(const Scenario& baseline, const Scenario& current) {
     const bool isTransformer = supports(current, Capability::GpuCosts);
     const bool gathersLayers = zeroStageOf(current) == 3 || zeroStageOf(baseline) == 3;
     QStringList sentences;
-    if (std::abs(own / other - 1) > notableChange)
+    if (std::abs(own / other - 1) > notableMemoryChange)
         sentences << (isTransformer
                 ? PriceText::tr("Peak memory per GPU: %1 against %2, with fused kernels.")
                 : current.cluster.gradientBytes

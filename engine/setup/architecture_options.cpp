@@ -48,6 +48,15 @@ std::set<int> groupCounts(int workers) {
     return counts;
 }
 
+/// Servers match an allreduce only with one per worker, so a timing study offers that many.
+std::set<int> serverCounts(const Scenario& scenario) {
+    constexpr int maxListed = 64;
+    std::set<int> counts{1, 2, 3, 4, 8};
+    if (!supports(scenario, Capability::Training))
+        counts.insert(std::min(scenario.cluster.workers, maxListed));
+    return counts;
+}
+
 ArchitectureOption overlapOption(const Scenario& scenario) {
     constexpr auto member = &ArchitectureSettings::overlap;
     std::vector<Choice> choices{optionChoice(OptionText::tr("no overlap"), member, Overlap::None),
@@ -71,7 +80,6 @@ ArchitectureOption rackOption(const Scenario& scenario) {
 }
 
 ArchitectureOption eagerOption(const Scenario& scenario) {
-    constexpr int maxListed = 64;
     constexpr auto late = &ArchitectureSettings::lateGradient;
     if (triggerOf(scenario.architecture.kind) != Trigger::Quorum)
         return {"architecture.late_gradient",
@@ -79,9 +87,9 @@ ArchitectureOption eagerOption(const Scenario& scenario) {
                 optionChoice(
                     OptionText::tr("keep the newest late one"), late, LateGradient::Replace),
                 optionChoice(OptionText::tr("drop late gradients"), late, LateGradient::Drop)}};
-    std::set<int> counts{scenario.cluster.workers};
-    for (int count = 1; count < std::min(scenario.cluster.workers, maxListed); ++count)
-        counts.insert(count);
+    const int workers = scenario.cluster.workers;
+    std::set<int> counts{std::min(2, workers), workers / 2, workers - 1, workers};
+    counts.erase(0);
     return {"architecture.quorum",
         countChoices(scenario, &ArchitectureSettings::quorum, counts,
             [](int count) { return OptionText::tr("quorum of %1").arg(count); })};
@@ -115,7 +123,7 @@ std::vector<ArchitectureOption> mainOptions(const Scenario& scenario) {
         return {};
     if (hasServers(kind))
         return {{"architecture.servers",
-            countChoices(scenario, &ArchitectureSettings::servers, {1, 2, 3, 4, 8},
+            countChoices(scenario, &ArchitectureSettings::servers, serverCounts(scenario),
                 [](int count) { return OptionText::tr("%n server(s)", nullptr, count); })}};
     if (shardsState(kind))
         return {{"architecture.zero_stage",

@@ -9,6 +9,7 @@
 #include "engine/scenario/cluster/machine_links.h"
 #include "engine/scenario/cluster/stragglers.h"
 #include "engine/scenario/code/script_trace.h"
+#include "engine/scenario/partition/parallel_grid.h"
 #include "engine/scenario/presets/cluster_links.h"
 #include "engine/scenario/presets/gpus.h"
 #include "engine/scenario/presets/presets.h"
@@ -75,6 +76,35 @@ double feltDelay(const Scenario& scenario) {
         : 0.02;
 }
 
+/// The GPUs of a transformer's replica divide a delay among them, as they do the compute time.
+int gpusSharingDelay(const Scenario& scenario) {
+    return supports(scenario, Capability::GpuCosts)
+        ? std::max(1, scenario.cluster.workers / std::max(1, replicaCount(scenario)))
+        : 1;
+}
+
+/// Differs from the default network only in latency.
+constexpr NetworkPreset highLatencyNetwork{"", "", 100e6, 5e-3, 0, 0};
+
+/// Whether choosing this network would only repeat the result of another entry.
+bool isRedundantNetwork(const Choice& network, const Scenario& shown) {
+    constexpr double ampleForMlp = 10e9;
+    Scenario changed = shown;
+    setRacks(changed.cluster, 1);
+    const Scenario flat = changed;
+    network.apply(changed);
+    const ClusterSettings& cluster = changed.cluster;
+    if (changed == flat || !cluster.emulate)
+        return false;
+    const LinkSpeed speed = networkSpeed(cluster);
+    if (cluster.gpusPerNode && rackCount(cluster) == 1) // one entry shows that it is unused
+        return speed != networkNamed("ethernet-25").speed;
+    if (cluster.gpusPerNode || workloadPresetOf(shown))
+        return speed.latencyS == highLatencyNetwork.latencyS;
+    return supports(shown, Capability::Training) && !cluster.gradientBytes
+        && speed.bandwidthBitsPerS > ampleForMlp;
+}
+
 template <typename Preset>
 std::vector<Choice> presetChoices(
     std::span<const Preset> presets, Scenario (*with)(Scenario, const Preset&)) {
@@ -127,9 +157,12 @@ static bool isListedNetwork(std::string_view id) {
 
 static std::vector<Choice> presetNetworks(bool listed) {
     std::vector<Choice> choices;
-    for (const NetworkPreset& preset : networkPresets())
+    for (const NetworkPreset& preset : networkPresets()) {
         if (isListedNetwork(preset.id) == listed)
             choices.push_back(networkChoice(preset));
+        if (listed && preset.bandwidthBitsPerS == highLatencyNetwork.bandwidthBitsPerS)
+            choices.push_back(networkChoice(highLatencyNetwork));
+    }
     const std::vector<Choice> cluster = clusterNetworkChoices();
     for (std::size_t i = 0; i < cluster.size(); ++i)
         if (isListedNetwork(clusterNetworks()[i].id) == listed)
@@ -146,6 +179,8 @@ std::vector<Choice> networkChoices() {
 
 std::vector<Choice> networkChoices(const Scenario& shown) {
     std::vector<Choice> choices = networkChoices();
+    std::erase_if(
+        choices, [&shown](const Choice& choice) { return isRedundantNetwork(choice, shown); });
     // A timing study cannot be measured, and its step may exceed the simulator's clock. Jitter and
     // loss would also apply inside a node.
     if (!supports(shown, Capability::Training) && supports(shown, Capability::Reconfiguration)
@@ -202,14 +237,17 @@ std::vector<Choice> stragglerChoices(const Scenario& scenario) {
             [delay](Scenario& changed) {
                 Straggler straggler;
                 straggler.kind = StragglerKind::Random;
-                straggler.delayS = delay;
+                straggler.delayS = delay * gpusSharingDelay(changed);
+                // A pipeline's slack would absorb one second.
+                if (supports(changed, Capability::GpuCosts))
+                    straggler.delayS *= std::max(1, gridOf(changed).stages);
                 changed.cluster.stragglers = {straggler};
             }},
         {QCoreApplication::translate("Choices", "delay grows with rank"),
             [delay](Scenario& changed) {
                 Straggler straggler;
                 straggler.kind = StragglerKind::LinearSkew;
-                straggler.stepS = delay / 4;
+                straggler.stepS = delay * gpusSharingDelay(changed) / 4;
                 changed.cluster.stragglers = {straggler};
             }},
         {QCoreApplication::translate("Choices", "occasional slow phases"),

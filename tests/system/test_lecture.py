@@ -184,7 +184,7 @@ class Lecture(unittest.TestCase):
         self.click_in_popover("Link of S0: 1 Gbit/s")
         self.shows(r"^1\.4\d s per epoch: .* as with equal links")  # 50 × (20 ms + 2 × 4.3 ms)
         pointer.choose("Architecture", "Gossip")
-        self.shows(r"s per epoch: .* 1 server, S0 at 1 Gbit")
+        self.shows(r"s per epoch: .* Ring")
         self.wait_for_steps("Gossip")
         self.shows("untuned")  # the picture moves when the price arrives
         self.rest_on(1, 1)

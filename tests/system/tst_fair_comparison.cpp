@@ -3,6 +3,7 @@
 // alone. The expected times come from the command line, for scenarios that this test writes.
 #include "engine/catalog/catalog.h"
 #include "engine/prediction/estimator.h"
+#include "engine/scenario/architectures.h"
 #include "engine/scenario/presets/workload_presets.h"
 #include "engine/scenario/schema/scenario_json.h"
 #include "tests/support/numbers.h"
@@ -129,7 +130,9 @@ class FairComparison : public QObject {
         const QString before = m_now.architecture;
         m_now.setArchitecture(QString::fromUtf8(architecture(kind).id));
         m_baseline = m_now;
-        m_baseline.architecture = before;
+        m_baseline.architecture = kind == ArchitectureKind::Ring ? before
+            : updatesOnArrival(kind)                             ? QString("ps")
+                                                                 : QString("ring");
         pick(list("Architecture"), list("Architecture")->findData(static_cast<int>(kind)));
     }
     /// Past other values.

@@ -188,7 +188,8 @@ void ExploreControls::showQuestion() {
         if (slider->isHidden())
             continue;
         slider->setChoices(
-            sliderMaximum(which, own.scenario), question.request.stops(which, own.scenario));
+            handleMaximum(which, own.scenario, question.request.fixedGlobalBatch() > 0),
+            question.request.stops(which, own.scenario));
         slider->setName(sliderLabel(which, own.scenario));
         slider->setValue(sliderValue(which, own));
         slider->setMarked(m_isBesideChart && which == question.axis);

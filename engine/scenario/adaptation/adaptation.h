@@ -37,6 +37,7 @@ enum class AdaptationReason : std::uint8_t {
     SteadyState,
     OnlyStragglersLate,
     PipelinedTree,
+    ActivationMemory,
     // Only in notes.
     OneLevel,
     NotSplit,

@@ -29,6 +29,8 @@ const char* reasonText(AdaptationReason reason) {
         "A worker then does not miss a round only because it received the last result slightly "
         "later.",
         "A tree needs several chunks, so that all its levels send at the same time.",
+        "Sharding does not divide the activations, which are too large for a GPU without "
+        "recomputation.",
         "Without at least two racks of two workers, a hierarchical allreduce is a plain ring.",
         "These workers cannot split the model, so each holds all of it.",
         "The stages have different numbers of layers, so the longest one sets the pace.",

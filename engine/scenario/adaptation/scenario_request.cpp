@@ -12,6 +12,7 @@
 #include "engine/scenario/schema/words.h"
 #include "engine/scenario/transformer/transformer.h"
 #include "engine/scenario/transformer/transformer_adaptation.h"
+#include "engine/scenario/transformer/transformer_memory.h"
 #include "engine/scenario/workload.h"
 
 #include <algorithm>
@@ -28,6 +29,7 @@ constexpr const char* computePath = "cluster.compute";
 constexpr const char* deathPath = "architecture.on_death";
 constexpr const char* replicasPath = "architecture.data_parallel";
 constexpr const char* chunkPath = "architecture.piece_bytes";
+constexpr const char* recomputePath = "training.recompute";
 constexpr const char* scalingPath = "training.learning_rate_scaling";
 
 bool hasMlp(const Scenario& scenario) {
@@ -46,6 +48,14 @@ bool dependsOnBatch(const std::string& path) {
 
 int workersPerReplica(const Scenario& scenario) {
     return std::max(1, scenario.cluster.workers / std::max(1, replicaCount(scenario)));
+}
+
+/// Whether a split transformer is too large for sharding alone, which leaves the activations whole.
+bool shardingNeedsRecomputation(const Scenario& split) {
+    if (!supports(split, Capability::GpuCosts) || !splitsModel(split.architecture.kind))
+        return false;
+    const Adaptation sharded = adapt(split, ArchitectureKind::Sharded);
+    return sharded.errors.empty() && memoryExcess(sharded.scenario);
 }
 
 ArchitectureKind savedKind(const nlohmann::json& word) {
@@ -278,6 +288,12 @@ Adaptation ScenarioRequest::adapted() const {
         && chunk == ArchitectureSettings().pieceBytes && result.errors.empty()) {
         chunk = treeChunkBytes(gradientBytes(adapted));
         result.adjustments.push_back({chunkPath, AdaptationReason::PipelinedTree});
+    }
+    // The origin decides, so that this does not change along a curve.
+    if (shardsState(m_architecture) && adapted.training.recompute != Recompute::Full
+        && !isEdited(recomputePath) && shardingNeedsRecomputation(m_origin)) {
+        adapted.training.recompute = Recompute::Full;
+        result.adjustments.push_back({recomputePath, AdaptationReason::ActivationMemory});
     }
     return result;
 }

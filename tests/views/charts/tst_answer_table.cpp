@@ -104,7 +104,7 @@ std::vector<std::pair<QString, WhatIfRequest>> whatIfChoices(const WhatIfQuestio
         {"16 bits", request.withGradientBits(16)}, {"Top-k", request.withTopK(true)},
         {"Fixed global batch", request.withFixedGlobalBatch(true)}};
     for (const Slider slider : actingSliders(question, own))
-        for (const double end : {infoOf(slider).low, sliderMaximum(slider, own.scenario)})
+        for (const double end : {infoOf(slider).low, handleMaximum(slider, own.scenario, false)})
             all.emplace_back(
                 sliderName(slider) + ' ' + sliderValueText(slider, end), request.with(slider, end));
     return all;

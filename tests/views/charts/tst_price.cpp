@@ -88,6 +88,26 @@ private slots:
         QCOMPARE(price.text(), "ZeRO stage 1 saves nothing without optimizer state.");
     }
 
+    void aMemorySavingStaysIfTheUpdatesDiffer() {
+        const ScenarioRequest sharded = ringOfEight().withArchitecture(Kind::Sharded);
+        const QString text = planPrice(
+            sharded.under(Kind::LocalSgd).adapted().scenario, sharded.adapted().scenario)
+                                 .text;
+        QVERIFY2(
+            text.startsWith("Memory per worker") && text.endsWith("differ."), qPrintable(text));
+    }
+
+    void anArchitectureIsComparedWithItsReference() {
+        ComparedSetup setup(ringOfEight());
+        QVERIFY(!setup.holding(Kind::Tensor).baseline); // it needs a deeper MLP
+        for (const Architecture& row : catalog()) {
+            const Kind expected
+                = row.kind == Kind::Ring ? setup.request.architecture() : referenceOf(row.kind);
+            setup = afterChoice(setup, setup.request.withArchitecture(row.kind));
+            QVERIFY(setup.baseline && setup.baseline->scenario.architecture.kind == expected);
+        }
+    }
+
     void anArchitectureIsComparedWithTheSameOptions() {
         for (const char* setting : {"compression=top-k", "overlap=within_step"}) {
             const ScenarioRequest ring = withChosen(ringOfEight(), setting),

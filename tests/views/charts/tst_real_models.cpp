@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // What the lists do with real models, and what their headline and memory chart then say.
+#include "engine/answer/price.h"
 #include "engine/answer/setup_answer.h"
 #include "engine/scenario/partition/parallel_grid.h"
 #include "engine/scenario/presets/cluster_links.h"
@@ -83,6 +84,44 @@ private slots:
         QVERIFY2(fits.headline().startsWith("Fits: 43.6 GiB of 80 GiB"), qPrintable(fits.lead));
         QVERIFY(!fits.factor);
         QVERIFY(answerAfter(sharded, sharded.withWorkers(4)).cause.startsWith("Memory is tight"));
+    }
+
+    void theBaselineNeverOverlapsAlone() {
+        const ScenarioRequest resnet = model("ResNet-50"),
+                              sharded = resnet.withArchitecture(Kind::Sharded);
+        for (const ScenarioRequest& chosen : {resnet.withArchitecture(Kind::Tree),
+                 resnet.withArchitecture(Kind::EagerSolo), withOption(sharded, "ZeRO stage 1")}) {
+            const std::optional<Baseline> baseline
+                = afterChoice(ComparedSetup(sharded), chosen).baseline;
+            QVERIFY(baseline && baseline->scenario.architecture.overlap == Overlap::None);
+        }
+    }
+
+    void shardingALargeModelBringsRecomputation() {
+        const ScenarioRequest llama = model("Llama 3 70B"),
+                              sharded = llama.withArchitecture(Kind::Sharded);
+        QVERIFY(answerAfter(llama, sharded).factor);
+        QVERIFY(sharded.withArchitecture(Kind::Pipeline).adapted().scenario
+            == llama.adapted().scenario);
+        const Scenario shown = sharded.adapted().scenario;
+        Scenario edited = shown;
+        edited.training.recompute = Recompute::None;
+        QVERIFY(sharded.withEdit(shown, edited).adapted().scenario == edited);
+    }
+
+    void notesSayWhatTheListsDoNotShow() {
+        QCOMPARE(ComparedSetup(model("GPT-2 124M")).note, "All workers share one node.");
+        QCOMPARE(ComparedSetup(model("MPT-7B").withWorkers(256)).note, "");
+        QVERIFY(ComparedSetup(model("MPT-7B").withWorkers(512)).note.contains("optimistic"));
+        QVERIFY(
+            ComparedSetup(model("ResNet-50").withArchitecture(Kind::Ps)).note.endsWith("by 8."));
+    }
+
+    void aLargerGlobalBatchHasNoPrice() {
+        for (const char* name : {"ResNet-50", "Llama 3 8B", "Llama 3 70B"})
+            QVERIFY(!planPrice(
+                model(name).adapted().scenario, model(name).withWorkers(512).adapted().scenario)
+                         .text.contains("updates"));
     }
 
     void workersAreComparedByTokensPerSecond() {

@@ -95,7 +95,9 @@ private slots:
             Scenario changed = first;
             choice.apply(changed);
             const double rate = changed.cluster.bandwidthBitsPerS;
-            QVERIFY2(!changed.cluster.emulate || rate > slower, qPrintable(choice.text));
+            QVERIFY2(!changed.cluster.emulate || rate > slower
+                    || (rate == slower && choice.text.endsWith("5 ms")),
+                qPrintable(choice.text));
             QVERIFY(unlistedNetworkName(changed).isEmpty());
             slower = rate;
         }

@@ -265,6 +265,22 @@ double sliderMaximum(Slider slider, const Scenario& scenario) {
                                           : high;
 }
 
+double handleMaximum(Slider slider, const Scenario& scenario, bool hasFixedGlobalBatch) {
+    const double high = sliderMaximum(slider, scenario);
+    const bool growsBatch
+        = slider == Slider::Batch || (slider == Slider::Workers && !hasFixedGlobalBatch);
+    if (!growsBatch || !supports(scenario, Capability::Training))
+        return high;
+    const std::int64_t value
+        = slider == Slider::Batch ? batchPerWorker(scenario) : scenario.cluster.workers;
+    const std::int64_t fitting
+        = value * assumedSampleCount(scenario) / std::max<std::int64_t>(1, globalBatch(scenario));
+    const double limit = std::clamp(static_cast<double>(fitting), 2.0, high);
+    std::vector<double> stops = sliderStops(slider, scenario);
+    std::erase_if(stops, [limit](double stop) { return stop > limit; });
+    return stops.empty() ? limit : stops.back();
+}
+
 std::vector<double> sliderStops(Slider slider, const Scenario& scenario) {
     const ClusterSettings& cluster = scenario.cluster;
     const double maximum = sliderMaximum(slider, scenario);

@@ -63,8 +63,10 @@ QString otherStragglersText(Scenario);
 QString whySliderHasNoEffect(Slider, Scenario);
 /// Whether this architecture and workload have the slider.
 bool hasSlider(Slider, const Scenario&);
-/// The upper end of the handle's range.
+/// The upper end of the axis.
 double sliderMaximum(Slider, const Scenario&);
+/// The same for the handle, which stops before the global batch exceeds the data set.
+double handleMaximum(Slider, const Scenario&, bool hasFixedGlobalBatch);
 /// The only values that suit the scenario, such as whole nodes; empty if all do.
 std::vector<double> sliderStops(Slider, const Scenario&);
 
