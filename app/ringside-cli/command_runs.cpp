@@ -2,6 +2,7 @@
 #include "app/ringside-cli/command_runs.h"
 
 #include "app/ringside-cli/messages.h"
+#include "app/ringside-cli/run_answer.h"
 #include "app/ringside-cli/simulation_progress.h"
 #include "app/ringside-cli/summary.h"
 #include "app/ringside-cli/table_arguments.h"
@@ -19,10 +20,11 @@ namespace ringside {
 
 namespace {
 
-int tell(const RunResult& result, bool json, std::ostream& out) {
+int tell(const RunResult& result, bool json, std::ostream& out,
+    const std::optional<Scenario>& beforeChoice) {
     out << (json ? resultText(result, false)
-                 : summaryLine(result) + '\n' + workLines(result) + eagerLines(result) + '\n'
-                + nodeTable(result))
+                 : summaryLine(result) + '\n' + workLines(result) + eagerLines(result)
+                + answerLines(result, beforeChoice) + '\n' + nodeTable(result, true))
         << std::flush;
     sayMissed(result);
     warnAboutMajorityClass(result);
@@ -65,7 +67,7 @@ RunResult quietRun(
 }
 
 int simulateAndTell(const Scenario& scenario, SimulateOptions options, bool json, bool progress,
-    std::ostream& out) {
+    std::ostream& out, const std::optional<Scenario>& beforeChoice) {
     options.verdict = stepEstimator();
     const auto run = [&] {
         SimulationProgress display(progress);
@@ -76,9 +78,9 @@ int simulateAndTell(const Scenario& scenario, SimulateOptions options, bool json
         return result;
     };
     try {
-        return tell(run(), json, out);
+        return tell(run(), json, out, beforeChoice);
     } catch (const RecordCutShort& cut) {
-        tell(cut.result(), json, out);
+        tell(cut.result(), json, out, beforeChoice);
         throw;
     }
 }

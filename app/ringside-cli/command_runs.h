@@ -7,6 +7,7 @@
 
 #include <filesystem>
 #include <iostream>
+#include <optional>
 #include <string>
 
 namespace ringside {
@@ -17,9 +18,9 @@ namespace ringside {
 RunResult quietRun(const Scenario&, const std::string& record, Interruption& interruption);
 
 /// Simulates, prints the result on `out`, and returns the exit code. The result is told
-/// also when its record could not be written to the end.
+/// also when its record could not be written to the end. For `beforeChoice`, see answerLines().
 int simulateAndTell(const Scenario&, SimulateOptions, bool json, bool progress = false,
-    std::ostream& out = std::cout);
+    std::ostream& out = std::cout, const std::optional<Scenario>& beforeChoice = std::nullopt);
 
 /// ringside-node, which stands beside this program.
 inline std::string nodeProgram() {

@@ -91,6 +91,19 @@ ComparedRun readPhaseOfRun(const std::string& path, std::optional<int> phase, co
     return run;
 }
 
+std::string accuracyNotes(const RunComparison& comparison) {
+    const auto ending = [](const ComparedRun& run) {
+        return valueText(meanFinalAccuracy(run.result), ComparedUnit::Share);
+    };
+    return "note: The accuracy was reached between two evaluations, so its time is a range.\n"
+           "note: Mean accuracy in the last quarter of the evaluations: "
+        + ending(comparison.first) + " (first), " + ending(comparison.second)
+        + " (second).\n"
+          "note: One seed cannot tell which setup reaches an accuracy sooner or ends higher. To "
+          "compare several, use `ringside-cli sweep --repeat 5 --target test_accuracy="
+        + fixedText(comparison.targetAccuracy.value_or(0), 3) + "`.\n";
+}
+
 std::string comparisonPage(const RunComparison& comparison) {
     std::string page
         = runLine("first:  ", comparison.first) + runLine("second: ", comparison.second);
@@ -112,8 +125,7 @@ std::string comparisonPage(const RunComparison& comparison) {
     if (!comparison.cautions.empty() || comparison.quantity("accuracy_s"))
         page += '\n';
     if (comparison.quantity("accuracy_s"))
-        page += "note: The accuracy was reached between two evaluations, so its time is a range. "
-                "Other seeds give other times.\n";
+        page += accuracyNotes(comparison);
     for (const ComparisonCaution caution : comparison.cautions)
         page += "note: " + cautionText(caution) + '\n';
     return page;
@@ -141,7 +153,8 @@ void addCompareCommand(CLI::App& program, Chosen& chosen) {
         ->required();
     addValue(command, "--accuracy", arguments.accuracy,
         "Target test accuracy, from 0 to 1. The runs are compared by how long they took to reach "
-        "it (default: the highest whole percentage that both reached)",
+        "it (default: one point below the lower final accuracy, which is the mean of the last "
+        "quarter of the evaluations)",
         "SHARE")
         ->check(CLI::Range(0.0, 1.0));
     addValue(command, "--first-phase", arguments.firstPhase,

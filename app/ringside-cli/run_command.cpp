@@ -23,8 +23,10 @@ struct RunArguments {
 
 int run(const RunArguments& arguments) {
     computeAsMachines(arguments.options);
+    RunOptions options = arguments.options;
     // Before signals wait to be asked for: a scenario that comes through a pipe may never come.
-    const Scenario scenario = arguments.python.appliedTo(arguments.scenario.loadForRecording());
+    const Scenario scenario = arguments.python.appliedTo(
+        arguments.scenario.loadForRecording({}, &options.beforeChoice));
     requireCapability(scenario, Capability::Training);
     if (arguments.options.machines > 0)
         requireOverMachines(scenario, arguments.options);
@@ -34,7 +36,6 @@ int run(const RunArguments& arguments) {
         && (!steps || *steps >= stepsPerEpoch(scenario, assumedSampleCount(scenario))))
         hostCalibrationIfPossible(scenario);
     Interruption interruption; // before the first thread
-    RunOptions options = arguments.options;
     std::optional<python::ScratchFolder> scratch;
     if (scenario.python)
         options.pythonArguments = python::PythonLauncher([&] {

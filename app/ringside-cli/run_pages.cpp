@@ -163,6 +163,8 @@ std::string replicaLines(const EndRow& end, ArchitectureKind kind) {
 
 std::string runPages(const RunResult& result) {
     std::string text = summaryLine(result) + '\n' + workLines(result);
+    if (result.verdict)
+        text += "verdict: " + verdictText(*result.verdict) + '\n';
     const Scenario& scenario = result.scenario;
     if (const std::optional<MemoryExcess> excess = memoryExcess(scenario))
         text += "out of memory on real GPUs: " + memoryExcessText(*excess) + '\n';

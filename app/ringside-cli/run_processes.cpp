@@ -9,6 +9,7 @@
 #include "app/ringside-cli/progress_bar.h"
 #include "app/ringside-cli/reserved_record.h"
 #include "app/ringside-cli/room_pages.h"
+#include "app/ringside-cli/run_answer.h"
 #include "app/ringside-cli/summary.h"
 #include "app/ringside-cli/table_arguments.h"
 #include "engine/catalog/catalog.h"
@@ -138,6 +139,7 @@ void tellResult(const RunOptions& arguments, const std::string& record, const En
         (arguments.json ? std::cerr : std::cout)
             << summaryLine(result) << '\n'
             << workLines(result) << eagerLines(result) << roomLines(result)
+            << answerLines(result, arguments.json ? std::nullopt : arguments.beforeChoice)
             << "run file: " << record << std::endl;
     if (!arguments.control)
         warnAboutMajorityClass(result);

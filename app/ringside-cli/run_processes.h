@@ -5,6 +5,7 @@
 
 #include "engine/results/fork_start.h"
 #include "engine/run/leash.h"
+#include "engine/scenario/scenario.h"
 
 #include <optional>
 #include <string>
@@ -34,6 +35,7 @@ struct RunOptions {
     bool measuresLinks = false; ///< also if kept machines still have the last results
     bool unencrypted = false; ///< between nodes without emulation
     std::vector<std::string> pythonArguments; ///< see CoordinatorOptions
+    std::optional<Scenario> beforeChoice; ///< see answerLines()
 };
 /// Adds --record, --json, --progress, --pace, --control and --patience.
 void addRunOptions(CLI::App& command, RunOptions&);

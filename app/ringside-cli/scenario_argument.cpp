@@ -192,8 +192,12 @@ void ScenarioArgument::addTo(CLI::App& command) {
         "TIME");
 }
 
-Scenario ScenarioArgument::loadForRecording(const ScenarioUse& use) const {
-    Scenario scenario = loadWithCode(use);
+Scenario ScenarioArgument::loadForRecording(
+    const ScenarioUse& use, std::optional<Scenario>* beforeChoice) const {
+    AdaptationStart start;
+    Scenario scenario = loadWithCode(use, architecture() ? &start : nullptr);
+    if (beforeChoice)
+        *beforeChoice = start.beforeChoice;
     // A repeated run keeps its path, so that the two scenarios compare as equal.
     if (!isFile(m_name) || !isRunFile(m_name)
         || RunReader(m_name).scenario().data.path != scenario.data.path)
@@ -228,8 +232,10 @@ Scenario ScenarioArgument::loadWithCode(const ScenarioUse& use, AdaptationStart*
         = m_architecture.appliedTo(preset, settings, {}, adaptsPerCount || onlySplits);
     if (from)
         from->base = architecture() && !adaptsPerCount ? scenario : preset;
+    if (from && architecture())
+        from->beforeChoice.emplace(withUncheckedSettings(preset, settings)).architecture.kind = own;
     if (adaptsPerCount)
-        from->unadapted.emplace(withUncheckedSettings(preset, settings)).architecture.kind = own;
+        from->unadapted = from->beforeChoice;
     if (start != given && scenario.model != start.model
         && scenario.cluster.compute == start.cluster.compute)
         say("warning: the compute time is still that of the run's own model; set cluster.compute "

@@ -53,6 +53,8 @@ struct AdaptationStart {
     /// The scenario with the user's values but before --architecture, if that has to be applied
     /// separately to each worker count.
     std::optional<Scenario> unadapted;
+    /// The same whenever --architecture is given.
+    std::optional<Scenario> beforeChoice;
 };
 
 /// SCENARIO, --set and --architecture, as every command takes them.
@@ -67,8 +69,10 @@ public:
     /// `acceptsScripts`, the recording of a script is kept instead of being refused.
     Scenario load(const ScenarioUse& use = {}, bool acceptsScripts = false,
         AdaptationStart* from = nullptr) const;
-    /// loadWithCode() for a run file, which gets an absolute data.path.
-    Scenario loadForRecording(const ScenarioUse& use = {}) const;
+    /// loadWithCode() for a run file, which gets an absolute data.path. For `beforeChoice`, see
+    /// AdaptationStart.
+    Scenario loadForRecording(
+        const ScenarioUse& use = {}, std::optional<Scenario>* beforeChoice = nullptr) const;
     /// The text of --measured-step, which loading then ignores.
     std::string takeMeasuredStep() { return std::exchange(m_measuredStep, {}); }
     /// What was given as SCENARIO.

@@ -36,9 +36,10 @@ void printPythonOutput(Rank rank, const std::string& output) {
 }
 
 int simulateScenario(const SimulateArguments& arguments) {
+    std::optional<Scenario> beforeChoice;
     // This may wait for a pipe: Ctrl+C ends that.
     const Scenario asked = arguments.python.appliedTo(
-        arguments.scenario.loadForRecording({.modelled = true, .calibrated = true}));
+        arguments.scenario.loadForRecording({.modelled = true, .calibrated = true}, &beforeChoice));
     if (!arguments.record.empty())
         requireFreePlace(arguments.record);
     Interruption interruption;
@@ -62,7 +63,8 @@ int simulateScenario(const SimulateArguments& arguments) {
         .calibrationSource = calibration.source,
         .keepGoing = keepGoing,
         .userCode = program};
-    const int code = simulateAndTell(scenario, options, arguments.json, arguments.progress);
+    const int code = simulateAndTell(
+        scenario, options, arguments.json, arguments.progress, std::cout, beforeChoice);
     for (Rank rank = 0; program && rank < scenario.cluster.workers; ++rank)
         printPythonOutput(rank, program->takeOutput(rank)); // of a step that did not finish
     return code;

@@ -88,6 +88,28 @@ std::string epochNote(const RunResult& result, const RunMetrics& metrics) {
         + " counts epochs in samples that all workers share.";
 }
 
+/// "worker-0..2, worker-5", or "worker-0, worker-8, ... (8 nodes)" for many ranges.
+std::string nodeRangesText(const std::vector<Rank>& nodes, int workers) {
+    constexpr std::size_t maxRanges = 3;
+    std::vector<std::string> ranges;
+    for (std::size_t first = 0, last = 0; first < nodes.size(); first = ++last) {
+        while (last + 1 < nodes.size() && nodes[last + 1] == nodes[last] + 1
+            && nodes[last + 1] != workers)
+            ++last;
+        const int lastIndex = nodes[last] < workers ? nodes[last] : nodes[last] - workers;
+        ranges.push_back(nodeName(nodes[first], workers)
+            + (last > first ? ".." + std::to_string(lastIndex) : ""));
+    }
+    if (ranges.size() > maxRanges) {
+        ranges.resize(maxRanges);
+        ranges.back() = "... (" + std::to_string(nodes.size()) + " nodes)";
+    }
+    std::string text;
+    for (const std::string& range : ranges)
+        text += (text.empty() ? "" : ", ") + range;
+    return text;
+}
+
 } // namespace
 
 void sayMissed(const RunResult& result) {
@@ -121,10 +143,8 @@ std::string summaryLine(const RunResult& result) {
 }
 
 std::string workLines(const RunResult& result) {
-    const std::string verdict
-        = result.verdict ? "verdict: " + verdictText(*result.verdict) + '\n' : "";
     if (workloadOf(result.scenario) == Workload::Script)
-        return scriptLines(result) + verdict;
+        return scriptLines(result);
     const RunMetrics metrics = runMetrics(result);
     const Scenario& scenario = result.scenario;
     std::string text = "work: " + std::to_string(metrics.samples) + " samples processed, "
@@ -157,10 +177,10 @@ std::string workLines(const RunResult& result) {
         text += "\nwarning: the replicas are not identical. `ringside-cli check` explains why";
     if (const std::string reason = incompleteTotalsReason(result); !reason.empty())
         text += '\n' + reason;
-    return text + '\n' + modelLines(result) + verdict;
+    return text + '\n' + modelLines(result);
 }
 
-std::string nodeTable(const RunResult& result) {
+std::string nodeTable(const RunResult& result, bool mergesRows) {
     const bool countsGradients = supports(result.scenario, Capability::Samples);
     const bool hasServerLinks = !result.receivingWaits.empty() && result.end.cluster > Time{};
     std::vector<std::string> heads{
@@ -169,12 +189,15 @@ std::string nodeTable(const RunResult& result) {
         countsGradients ? "gradients started" : "messages sent"};
     if (hasServerLinks)
         heads.emplace_back("link busy");
-    TextTable table(heads);
+    struct Row {
+        std::vector<Rank> nodes;
+        std::vector<std::string> cells;
+    };
+    std::vector<Row> rows;
     for (const NodeAccount& account : result.accounts) {
-        std::vector<std::string> cells{nodeName(account.node, result.scenario.cluster.workers),
-            timeText(account.compute.seconds()), timeText(account.exposedCommunication.seconds()),
-            timeText(account.wait.seconds()), byteText(account.bytesSent.value),
-            byteText(account.bytesReceived.value),
+        std::vector<std::string> cells{timeText(account.compute.seconds()),
+            timeText(account.exposedCommunication.seconds()), timeText(account.wait.seconds()),
+            byteText(account.bytesSent.value), byteText(account.bytesReceived.value),
             std::to_string(countsGradients ? account.gradients : account.messagesSent)};
         if (hasServerLinks) {
             const Time busy = account.exposedCommunication
@@ -183,6 +206,15 @@ std::string nodeTable(const RunResult& result) {
                     ? "-"
                     : fixedText(100 * busy.seconds() / result.end.cluster.seconds(), 0) + " %");
         }
+        const auto equal = mergesRows ? std::ranges::find(rows, cells, &Row::cells) : rows.end();
+        if (equal == rows.end())
+            rows.push_back({{account.node}, std::move(cells)});
+        else
+            equal->nodes.push_back(account.node);
+    }
+    TextTable table(heads);
+    for (auto& [nodes, cells] : rows) {
+        cells.insert(cells.begin(), nodeRangesText(nodes, result.scenario.cluster.workers));
         table.add(std::move(cells));
     }
     return table.text();

@@ -15,7 +15,8 @@ std::string workLines(const RunResult&);
 /// Warns of what was planned and never came.
 void sayMissed(const RunResult&);
 /// What every node did, in cluster time: computing, exposed communication, waiting, traffic.
-std::string nodeTable(const RunResult&);
+/// `mergesRows` gives nodes with equal values one row.
+std::string nodeTable(const RunResult&, bool mergesRows = false);
 /// Eager kinds: quorums, streaks, the ledger and the drift, a line each; else empty.
 std::string eagerLines(const RunResult&);
 /// Who waited for whom: the longest entries, with their share of all waiting.

@@ -7,6 +7,7 @@
 #include "app/ringside-cli/preset_arguments.h"
 #include "app/ringside-cli/scenario_argument.h"
 #include "app/ringside-cli/setup_argument.h"
+#include "app/ringside-cli/sweep_adaptation.h"
 #include "app/ringside-cli/sweep_folder_checks.h"
 #include "app/ringside-cli/sweep_summary.h"
 #include "engine/base/export_file.h"
@@ -54,6 +55,7 @@ struct SweepArguments {
     std::string calibration;
     bool simulate = false;
     bool train = false;
+    bool adapt = false;
     bool resume = false;
 };
 
@@ -176,6 +178,7 @@ SweepPlan planFrom(const SweepArguments& arguments) {
         locateSweepData(plan, arguments.base);
     if (resumes && recordedData(stored.base.data, arguments).path == plan.base.data.path)
         plan.base.data.path = stored.base.data.path;
+    plan.adapts = plan.adapts || arguments.adapt;
     plan.repeats = arguments.repeat.value_or(plan.repeats);
     if (resumes) {
         plan.base.notes = stored.base.notes; // their wording may differ between releases
@@ -319,6 +322,16 @@ void calibrateNativeRuns(const std::vector<SweepPoint>& points) {
     }
 }
 
+void printPlanWarnings(
+    const SweepArguments& arguments, const SweepPlan& plan, const std::vector<SweepPoint>& points) {
+    printWarnings(unusedSweepSettings(plan, points, arguments.table.withLabel(arguments.settings),
+        writtenScenario(arguments.base)));
+    const auto isKind = [](const std::string& axis) { return sweepAxis(axis).path == kindPath; };
+    // A stored or built-in sweep has already chosen its setups.
+    if (arguments.adapt || (!arguments.resume && std::ranges::any_of(arguments.vary, isKind)))
+        reportSweepAdaptation(plan, assignedPaths(arguments.settings));
+}
+
 int sweep(const SweepArguments& arguments) {
     const SweepPlan plan = planFrom(arguments);
     std::vector<SkippedPoint> skipped;
@@ -328,8 +341,7 @@ int sweep(const SweepArguments& arguments) {
             locateRecordedData(point.scenario.data, descriptionIn(arguments.out));
         makeDataPathAbsolute(point.scenario.data);
     }
-    printWarnings(unusedSweepSettings(plan, points, arguments.table.withLabel(arguments.settings),
-        writtenScenario(arguments.base)));
+    printPlanWarnings(arguments, plan, points);
     for (const SweepPoint& point : points)
         if (point.repeat == 1) {
             reportTable(point.scenario);
@@ -403,6 +415,9 @@ void addSweepCommand(CLI::App& program, Chosen& chosen) {
         "last field varies fastest",
         "PATH=V1,V2,...")
         ->allow_extra_args(false);
+    command.add_flag("--adapt", arguments.adapt,
+        "Adapt the scenario to each varied architecture, as --architecture does. Varied values are "
+        "kept");
     command
         .add_option("--repeat", arguments.repeat,
             "Number of runs per configuration. Each run uses the next seed, starting with the "

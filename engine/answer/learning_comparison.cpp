@@ -2,6 +2,7 @@
 #include "engine/answer/learning_comparison.h"
 
 #include "engine/base/chance.h"
+#include "engine/results/quality_rule.h"
 #include "engine/results/training_target.h"
 #include "engine/scenario/workload.h"
 
@@ -37,13 +38,8 @@ MeanCurve weightedCurve(const SeededRuns& runs, const SeedCounts& counts) {
     return curve;
 }
 
-/// Single evaluations are noisy.
 double lastQuarterMean(const MeanCurve& curve) {
-    const std::size_t count = std::max<std::size_t>(1, curve.size() / 4);
-    double sum = 0;
-    for (std::size_t index = curve.size() - count; index < curve.size(); ++index)
-        sum += curve[index].quality;
-    return sum / static_cast<double>(count);
+    return meanOfLastQuarter(curve, &MeanEvaluation::quality);
 }
 
 BySeed finalQualityBySeed(const SeededRuns& runs) {
@@ -56,17 +52,10 @@ BySeed finalQualityBySeed(const SeededRuns& runs) {
     return qualities;
 }
 
-/// Compares an accuracy or a loss.
-struct QualityScale {
-    bool isLoss = false;
-
-    double gain(double from, double to) const { return isLoss ? from - to : to - from; }
-    /// One point of accuracy. At 80 %, that is a twentieth of the errors, so a loss gets as much.
-    double margin(double quality) const { return isLoss ? quality / 20 : 1; }
+/// Applies the rule to mean curves.
+struct QualityScale : QualityRule {
     double target(const PricePair<MeanCurve>& curves) const {
-        const double first = lastQuarterMean(curves[0]), second = lastQuarterMean(curves[1]);
-        const double worse = gain(first, second) > 0 ? first : second;
-        return isLoss ? worse + margin(worse) : worse - margin(worse);
+        return commonTarget(lastQuarterMean(curves[0]), lastQuarterMean(curves[1]));
     }
     /// Interpolated. If the first evaluation has reached the target, its time is an upper bound.
     double secondsTo(const MeanCurve& curve, double target) const {
@@ -124,7 +113,7 @@ std::vector<MeanEvaluation> SeededRuns::meanCurve() const {
 }
 
 LearningComparison compareLearning(const PricePair<SeededRuns>& runs, bool hasTimes) {
-    const QualityScale scale{isRegression(runs[1].scenario)};
+    const QualityScale scale{{isRegression(runs[1].scenario)}};
     const PricePair<MeanCurve> curves{runs[0].meanCurve(), runs[1].meanCurve()};
     const double target = scale.target(curves);
     LearningComparison result;

@@ -2,6 +2,7 @@
 #include "engine/compare/run_comparison.h"
 
 #include "engine/results/data_check.h"
+#include "engine/results/quality_rule.h"
 #include "engine/results/run_metrics.h"
 #include "engine/scenario/adaptation/equal_work.h"
 #include "engine/scenario/code/script_trace.h"
@@ -353,6 +354,12 @@ const ComparedQuantity* RunComparison::quantity(std::string_view id) const {
     return found == quantities.end() ? nullptr : &*found;
 }
 
+std::optional<double> meanFinalAccuracy(const RunResult& result) {
+    return result.evaluations.empty()
+        ? std::nullopt
+        : finite(meanOfLastQuarter(result.evaluations, &EvaluationRow::testAccuracy));
+}
+
 RunComparison compareRuns(ComparedRun first, ComparedRun second, std::optional<double> accuracy) {
     RunComparison comparison;
     comparison.first = std::move(first);
@@ -372,9 +379,9 @@ RunComparison compareRuns(ComparedRun first, ComparedRun second, std::optional<d
         comparison.differences.push_back(
             {"data.checksum", "the data differ (checksum)", a.data.checksum, b.data.checksum});
     comparison.targetAccuracy = accuracy;
-    const Value best = bestAccuracy(a), other = bestAccuracy(b);
-    if (!accuracy && best && other) {
-        const double common = std::floor(100 * std::min(*best, *other) + 1e-9) / 100;
+    const Value own = meanFinalAccuracy(a), other = meanFinalAccuracy(b);
+    if (!accuracy && own && other) {
+        const double common = QualityRule().commonTarget(100 * *own, 100 * *other) / 100;
         comparison.targetAccuracy = common > 0 ? Value(common) : std::nullopt;
     }
     ComparisonRows rows(comparison);

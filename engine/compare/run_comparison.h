@@ -65,14 +65,16 @@ struct RunComparison {
     ComparedRun first, second;
     std::vector<ScenarioDifference> differences;
     std::vector<ComparedQuantity> quantities; ///< by group
-    /// Test accuracy (0..1) whose time is compared: the one asked for, else the highest whole
-    /// percent that both runs have reached; empty when there is none.
+    /// Test accuracy (0..1) whose time is compared: the one asked for, else
+    /// QualityRule::commonTarget(); empty when there is none.
     std::optional<double> targetAccuracy;
     std::vector<ComparisonCaution> cautions;
 
     const ComparedQuantity* quantity(std::string_view id) const; ///< nullptr: there is none
 };
 
+/// Over the last quarter of the evaluations, from 0 to 1; none without an accuracy.
+std::optional<double> meanFinalAccuracy(const RunResult&);
 /// Compares two runs; `accuracy` 0..1: see targetAccuracy.
 RunComparison compareRuns(
     ComparedRun first, ComparedRun second, std::optional<double> accuracy = std::nullopt);

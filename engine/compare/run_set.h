@@ -14,7 +14,7 @@ struct RunSetQuantity : ComparedQuantity {
 struct RunSet {
     std::vector<RunComparison> pairs;
     std::vector<RunSetQuantity> quantities; ///< by group
-    std::optional<double> targetAccuracy; ///< by default the highest that all runs have reached
+    std::optional<double> targetAccuracy; ///< by default the lowest of the pairs' targets
     std::vector<ComparisonCaution> cautions;
 
     const RunSetQuantity* quantity(std::string_view id) const;

@@ -71,7 +71,7 @@ private slots:
     void numbersAreThoseOfTheRuns();
     void epochsAreOfAllSamples();
     void differenceAndFactor();
-    void accuracyIsTheHighestOfBoth();
+    void targetIsBelowTheLowerFinalAccuracy();
     void timeToAccuracyIsAnInterval();
     void cautionsAreSaid();
     void readsRecords();
@@ -166,9 +166,12 @@ void RunComparisonTest::differenceAndFactor() {
     QVERIFY(!none.difference());
 }
 
-void RunComparisonTest::accuracyIsTheHighestOfBoth() {
+void RunComparisonTest::targetIsBelowTheLowerFinalAccuracy() {
     const RunComparison comparison = compareRuns(madeUp(8, 0.8, 1), madeUp(4, 0.617, 1));
-    QCOMPARE(comparison.targetAccuracy, std::optional(0.61));
+    QCOMPARE(comparison.targetAccuracy.value_or(0), 0.607);
+    ComparedRun lucky = madeUp(4, 0.617, 1);
+    lucky.result.evaluations.front().testAccuracy = 0.79;
+    QCOMPARE(compareRuns(madeUp(8, 0.8, 1), lucky).targetAccuracy.value_or(0), 0.607);
     QCOMPARE(valueOf(comparison, "accuracy_s", false), 8.0); // 0.4 after the first epoch
     QCOMPARE(valueOf(comparison, "accuracy_s", true), 4.0);
     const RunComparison asked = compareRuns(madeUp(8, 0.8, 1), madeUp(4, 0.617, 1), 0.4);

@@ -102,7 +102,7 @@ def model(manual):
 
 @quotes("guide/verdict.md")
 def verdict(manual):
-    line = "Communication costs {} ms of {} s per full epoch. The straggler costs {} ms."
+    line = "Communication costs {} ms of {} s per epoch. The straggler costs {} ms."
     yield line, *read(line, manual.printed("guide/verdict.md"))
 
 

@@ -44,6 +44,58 @@ class Case(unittest.TestCase):
         self.assertAlmostEqual(value / expected, 1, delta=tolerance)
 
 
+class Answer(Case):
+    def line(self, command, label="result"):
+        lines = self.cli(command).stdout.splitlines()
+        (found,) = (line for line in lines if line.startswith(f"{label}: "))
+        return found.removeprefix(f"{label}: ")
+
+    def test_the_headline_is_that_of_the_gui(self):
+        table = (Path(__file__).parents[1] / "views/charts/answers.txt").read_text(encoding="utf-8")
+        headlines = {cells[0].strip(): cells[1].strip()
+                     for cells in (line.split("|") for line in table.splitlines() if "|" in line)}
+        self.assertEqual(self.line("simulate first-run"), headlines["first-run"])
+        for kind, name in (("ps", "Parameter server"), ("sharded", "Fully sharded"), ("eager-solo", "Eager, solo"),
+                           ("hierarchical", "Hierarchical allreduce"), ("pipeline", "Pipeline parallelism"),
+                           ("ps-async", "Asynchronous parameter server"), ("local-sgd", "Local SGD")):
+            with self.subTest(kind):
+                self.assertEqual(self.line(f"simulate first-run --architecture {kind}"),
+                                 headlines[f"first-run > {name}"])
+        self.assertEqual(self.line("run first-run --set epochs=1 --architecture ps"),
+                         headlines["first-run > Parameter server"])
+
+    def test_a_note_names_what_only_the_gui_adjusts(self):
+        self.assertIn("architecture.piece_bytes", self.line("simulate first-run --architecture tree", "note"))
+
+    def test_only_the_option_gives_a_baseline(self):
+        self.assertEqual(self.line("simulate first-run --set architecture.kind=ps"), "2.66 s per epoch")
+
+    def test_a_changed_run_has_its_own_time_and_no_baseline(self):
+        command = ('simulate first-run --architecture ps --set epochs=2 '
+                   '--set changes=[{"at":{"cluster_s":2},"path":"cluster.latency_s","value":0.05}]')
+        seconds = self.json(command)["whole_epoch_s"]
+        self.assertEqual(self.line(command), f"{seconds:.3g} s per epoch (mean over the run)")
+        self.assertIn("change", self.line(command, "verdict"))
+
+    def test_a_transformer_states_its_memory_in_few_lines(self):
+        text = self.cli("simulate llama-3-8b").stdout
+        self.assertRegex(text, r"\nmemory: .* GiB per GPU\nresult: [\d,]+ tokens/s\n")
+        self.assertLess(len(text.splitlines()), 24)
+        self.assertRegex(self.line("simulate llama-3-8b --architecture ring"), "^Out of memory")
+
+    def test_a_sweep_adapts_like_the_option_or_warns(self):
+        setup = f"first-run --set workers=8 --set epochs=2 --set stragglers={SLOW_WORKER}"
+        sweep = f"sweep {setup} --simulate --vary architecture.kind=ring,hierarchical,sharded,eager-solo"
+        self.assertRegex(self.cli(f"{sweep} --out plain").stderr, "hierarchical.*--adapt.*cluster.racks")
+        self.assertNotIn("warning", self.cli(f"{sweep} --adapt --out s").stderr)
+        self.cli("sweep --resume --out s")
+        for row in self.rows("s/sweep.csv"):
+            alone = self.json(f"simulate {setup} --architecture {row['architecture']}")
+            self.assertNear(float(row["whole_epoch_s"]), alone["whole_epoch_s"], 1e-5)
+        self.assertIn("overrides --set training.epoch_by",
+                      self.cli(f"{sweep} --adapt --set epoch_by=rounds --out r").stderr)
+
+
 class Training(Case):
     def test_worker_processes_train_under_every_architecture(self):
         # Four layers suit every architecture. Unlike ReLU, tanh does not amplify rounding differences.
