@@ -92,7 +92,8 @@ int main(int, char** arguments) {
     for (const std::string_view reason : furtherReasonsWithoutEffect())
         fields.emplace(reason);
     for (const Architecture& kind : catalog())
-        for (const std::string_view text : {kind.name, kind.shortName, kind.summary})
+        for (const std::string_view text :
+            {kind.name, kind.shortName, kind.summary, kind.advantage.text})
             words.emplace(text);
     for (const BuiltInScenario& scenario : builtInScenarios())
         words.insert({std::string(scenario.title), scenarioFromJson(scenario.text).notes});

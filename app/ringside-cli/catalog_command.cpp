@@ -23,9 +23,9 @@ std::string catalogJson() {
         auto roles = nlohmann::ordered_json::array({"worker"});
         if (hasServers(row.kind))
             roles.push_back("server");
-        json.push_back(
-            {{"id", row.id}, {"name", row.name}, {"roles", roles}, {"summary", row.summary},
-                {"traffic", row.traffic}, {"formula", row.formula}, {"unit", row.unit}});
+        json.push_back({{"id", row.id}, {"name", row.name}, {"roles", roles},
+            {"summary", row.summary}, {"traffic", row.traffic}, {"formula", row.formula},
+            {"unit", row.unit}, {"advantage", row.advantage.text}});
     }
     return jsonText(json, 2) + '\n';
 }
@@ -49,7 +49,8 @@ std::string catalogTable() {
         table.add({std::string(row.id), std::string(row.name),
             hasServers(row.kind) ? "workers, servers" : "workers", std::string(row.traffic),
             std::string(row.formula)});
-        summaries += std::string(row.id) + ": " + std::string(row.summary) + '\n';
+        summaries += std::string(row.id) + ": " + std::string(row.summary) + ' '
+            + std::string(row.advantage.text) + '\n';
     }
     return table.text() + '\n' + symbolLegend + '\n' + summaries;
 }

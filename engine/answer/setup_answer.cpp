@@ -3,7 +3,6 @@
 
 #include "engine/advice/layout.h"
 #include "engine/advice/layout_text.h"
-#include "engine/scenario/architectures.h"
 #include "engine/scenario/cluster/random_timing.h"
 #include "engine/scenario/transformer/transformer.h"
 #include "engine/scenario/transformer/transformer_memory.h"
@@ -40,6 +39,7 @@ QString comparisonText(ComparedAs measure, double value, double other, const QSt
         && (measure == ComparedAs::Time || !isLess || factor >= 10)) {
         const QString pattern = measure == ComparedAs::Time && !isLess
             ? HeadlineText::tr("%1× as long as %2")
+            : measure == ComparedAs::Rate && isLess ? HeadlineText::tr("%1× slower than %2")
             : measure != ComparedAs::Time && isLess ? HeadlineText::tr("1/%1 as much as %2")
             : measure == ComparedAs::Amount         ? HeadlineText::tr("%1× as much as %2")
                                                     : HeadlineText::tr("%1× as fast as %2");
@@ -59,19 +59,6 @@ QString comparisonText(ComparedAs measure, double value, double other, const QSt
             .arg(otherName);
     return (isLess ? HeadlineText::tr("%1 % less than %2") : HeadlineText::tr("%1 % more than %2"))
         .arg(QString::number(percent), otherName);
-}
-
-/// Whether the verdict's main cost is measured against the same scenario as the factor.
-bool repeatsFactor(const RunVerdict& verdict, const Scenario& current, const Scenario& baseline) {
-    const ArchitectureSettings &own = current.architecture, &other = baseline.architecture;
-    if (verdict.kind != RunVerdict::Kind::EagerSaving)
-        return !current.cluster.stragglers.empty() && baseline.cluster.stragglers.empty()
-            && current.cluster.workers == baseline.cluster.workers;
-    const Topology collective
-        = own.collective == Collective::Ring ? Topology::Ring : Topology::Hypercube;
-    return familyOf(other.kind) == Family::Allreduce && topologyOf(other.kind) == collective
-        && !hasFeature(other.kind, HalvesMessages) && !isFederated(own)
-        && other.overlap == Overlap::None && other.compression == Compression::None;
 }
 
 WhatIfResult timeQuantity(const Scenario& scenario) {
@@ -228,6 +215,22 @@ SetupAnswer bothSides(const AnswerFacts& facts) {
     return answer;
 }
 
+void setCause(
+    SetupAnswer& answer, const AnswerFacts& facts, const QString& obstacle, const QString& memory) {
+    const QString difference = answer.factor && !facts.quantity ? facts.difference : QString();
+    const QString cause = facts.verdict
+        ? causeText(*facts.verdict, facts.scenario, facts.own.value.value_or(0), difference)
+        : difference;
+    const qsizetype end = cause.indexOf(QStringLiteral(". ")),
+                    length = end < 0 ? cause.size() : end + 1;
+    answer.details = cause.mid(length).trimmed();
+    answer.cause = QStringList{obstacle, cause.left(length), facts.note, memory, answer.details}
+                       .join(u' ')
+                       .simplified();
+    if (answer.factor)
+        answer.hint = facts.hint;
+}
+
 } // namespace
 
 QString SetupAnswer::headline() const {
@@ -298,12 +301,7 @@ SetupAnswer makeAnswer(const AnswerFacts& given) {
         if (!asksMemory && isLayoutTie(own, *compared, value / other))
             memory += u' ' + HeadlineText::tr("The difference is within the estimate's error.");
     }
-    const QString cause = facts.verdict
-        ? causeText(*facts.verdict, own, given.own.value.value_or(0), compared)
-        : QString();
-    answer.cause = QStringList{memory, facts.note, obstacle.value_or(QString()), cause}
-                       .join(u' ')
-                       .simplified();
+    setCause(answer, given, obstacle.value_or(QString()), memory);
     return answer;
 }
 
@@ -322,14 +320,18 @@ QString comparedText(const Scenario& scenario, double seconds, bool isBrief) {
 }
 
 QString causeText(
-    const RunVerdict& found, const Scenario& own, double seconds, const Scenario* baseline) {
+    const RunVerdict& found, const Scenario& own, double seconds, const QString& difference) {
     RunVerdict verdict = scaledTo(found, own, seconds);
     verdict.since.reset(); // the headline is about one phase
     verdict.earlier.reset();
     if (verdict.unit == RunVerdict::Unit::PerFullEpoch) // as every epoch in a headline is
         verdict.unit = RunVerdict::Unit::PerEpoch;
-    verdict.omitsMainCost = baseline && repeatsFactor(verdict, own, *baseline);
-    return verdictWords(verdict);
+    verdict.omitsMainCost = !difference.isEmpty();
+    const QString words = verdictWords(verdict);
+    return (
+        verdict.guessingAccuracy ? QStringList{words, difference} : QStringList{difference, words})
+        .join(u' ')
+        .simplified();
 }
 
 } // namespace ringside

@@ -72,7 +72,7 @@ struct SetupAnswer {
     QString cause; ///< begins with the reason for a missing factor
     PriceLine price;
     WinHint hint;
-    qsizetype mainCauseLength = 0; ///< the rest of the cause may be left out for lack of space
+    QString details; ///< the end of the cause, which a brief answer leaves out
 
     /// "784 ms per epoch: 2.8× as fast as Ring (2.21 s)"; empty without a result.
     QString headline() const;
@@ -89,8 +89,9 @@ SetupAnswer makeAnswer(const AnswerFacts&);
 double comparedValue(const Scenario&, double seconds);
 /// "721 ms per epoch", "477,000 tokens/s" or "out of memory". A brief time has no "per epoch".
 QString comparedText(const Scenario&, double seconds, bool isBrief = false);
-/// The costs as parts of `seconds`, without one that only repeats the factor against `baseline`,
-/// which may be null.
-QString causeText(const RunVerdict&, const Scenario& own, double seconds, const Scenario* baseline);
+/// The difference from a baseline, or else the largest cost as a part of `seconds`, and then the
+/// verdict's other sentences.
+QString causeText(
+    const RunVerdict&, const Scenario& own, double seconds, const QString& difference = {});
 
 } // namespace ringside

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/answer/simulated_result.h"
 
+#include "engine/answer/difference.h"
+#include "engine/answer/win_hint.h"
 #include "engine/prediction/estimator.h"
 #include "engine/prediction/variant_estimates.h"
 #include "engine/results/simulation_cost.h"
@@ -56,20 +58,29 @@ std::optional<RunVerdict> simulatedVerdict(
         .verdict;
 }
 
-AnswerFacts simulatedFacts(const ComparedSetup& setup) {
-    const auto timeOf = [](const ModelInput& input) {
-        return timeOfEstimate(input.scenario, estimateEpoch(input, {.effort = answerEffort}));
-    };
+AnswerEstimator directAnswerEstimator() {
+    return
+        [simulator = limitedSimulator(directSimulator(), budget::table)](const ModelInput& input) {
+            return estimateEpoch(input, {answerEffort, simulator});
+        };
+}
+
+AnswerFacts simulatedFacts(const ComparedSetup& setup, bool withVerdict) {
+    const AnswerEstimator estimate = directAnswerEstimator();
     AnswerFacts facts{setup.scenario, setup.baseline, setup.note};
     const std::optional<ModelInput> own = simulationInput(setup.scenario),
                                     other
         = setup.baseline ? simulationInput(setup.baseline->scenario) : std::nullopt;
     if (!own)
         return facts;
-    facts.own = timeOf(*own);
-    facts.verdict = simulatedVerdict(*own);
-    if (other)
-        facts.other = timeOf(*other);
+    facts.own = timeOfEstimate(own->scenario, estimate(*own));
+    if (withVerdict)
+        facts.verdict = simulatedVerdict(*own);
+    if (!other)
+        return facts;
+    facts.other = timeOfEstimate(other->scenario, estimate(*other));
+    facts.difference = differenceText(*own, *other, estimate);
+    facts.hint = winHint(setup, estimate);
     return facts;
 }
 

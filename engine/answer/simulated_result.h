@@ -15,6 +15,11 @@ namespace ringside {
 /// The effort of the estimate in a headline, so that it equals the time of the finished run.
 inline constexpr Effort answerEffort = Effort::Simulation;
 
+/// Estimates with that effort. Callers ask for the same input repeatedly, so it has a cache.
+using AnswerEstimator = std::function<EpochEstimate(const ModelInput&)>;
+/// For one thread.
+AnswerEstimator directAnswerEstimator();
+
 /// None if only a run can tell the time.
 std::optional<ModelInput> simulationInput(Scenario);
 /// Per epoch, or per step if isTimedPerStep().
@@ -29,6 +34,6 @@ std::optional<RunVerdict> simulatedVerdict(
 
 /// All that the GUI knows before a run, computed on this thread. Results that only a run can tell
 /// stay empty.
-AnswerFacts simulatedFacts(const ComparedSetup&);
+AnswerFacts simulatedFacts(const ComparedSetup&, bool withVerdict = true);
 
 } // namespace ringside

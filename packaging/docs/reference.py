@@ -194,6 +194,14 @@ def run_file_tables(cli: Path) -> str:
                 for name, sql in tables.items() if name not in enumerations])
 
 
+def with_architectures(page: Path, cli: Path) -> str:
+    """The page with its overview taken from the table of architectures."""
+    rows = [(f"`{row['id']}`", row["summary"], row["advantage"])
+            for row in json.loads(output(cli, "catalog", "--json"))]
+    overview = table(["Architecture", "How it works", "Why it is used"], rows)
+    return re.sub(r"\| Architecture \|.*\n(\|.*\n)+", lambda _: overview, page.read_text(), count=1)
+
+
 def generate(programs: Path) -> dict[Path, str]:
     """The text of each generated file: its template with every {{section}} filled in."""
     cli = programs / "ringside-cli"
@@ -211,7 +219,8 @@ def generate(programs: Path) -> dict[Path, str]:
         "tables": run_file_tables(cli),
         "terms": table(["Term", "Meaning"], sorted(terms.items())),
     }
-    files = {}
+    overview = ROOT / "resources/docs/guide/architectures.md"
+    files = {overview: with_architectures(overview, cli)}
     for template in sorted(TEMPLATES.iterdir()):
         is_page = template.name.endswith(".md.in")
         target = f"resources/docs/reference/{template.stem}" if is_page else f"packaging/linux/man/{template.name}"

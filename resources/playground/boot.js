@@ -163,7 +163,7 @@ async function boot(runLab, runLesson) {
     engine, startEngine, address: pageAddress, navigate, showError, slots: [], stored, store: storeAnswers, loadAnswers,
     async loadSlot(request) {
       const scenario = await engine.ask({ op: 'edit', ...request });
-      return { scenario, run: await engine.ask({ op: 'run', scenario: scenario.link, baseline: scenario.baseline, effort: 'quick' }), effort: 'quick' };
+      return { scenario, run: await engine.ask({ op: 'run', scenario: scenario.link, effort: 'quick' }), effort: 'quick' };
     },
   };
   const lesson = pageAddress.get('lesson');

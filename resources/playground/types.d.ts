@@ -11,7 +11,7 @@ interface BaselineLinks { baseline?: string; undone?: string; rival?: string }
 interface EditedScenario extends BaselineLinks { link: string; choices: string; workload: string; file: string; name: string; notes: string; warnings: string; trainable: boolean; controls: Control[]; layouts: LayoutsData | null }
 interface RunData { name: string; short: string; rounds: [number, number, number][]; count: number; unit: number }
 interface RunAnswer {
-  page: RunData; hue: number; complete: boolean; summary: string; extent: string; calculation: string;
+  page: RunData; hue: number; complete: boolean; summary: string; offer?: { text: string; request: Change['request'] }; extent: string; calculation: string;
   settings: string; time: RunTime; epochsDiffer: boolean; epochs: string[]; nodes: string[];
 }
 interface RunTime { seconds: number; shares: number[] }

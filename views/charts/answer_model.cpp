@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/charts/answer_model.h"
 
+#include "engine/answer/difference.h"
 #include "engine/answer/simulated_result.h"
+#include "engine/answer/win_hint.h"
 #include "engine/setup/adjusted_setup.h"
 #include "views/scenario/background_estimates.h"
 #include "views/session/short_simulation.h"
@@ -19,6 +21,7 @@ std::optional<AnswerModel::Question> AnswerModel::questionOf(const ComparedSetup
         return std::nullopt;
     if (setup.baseline)
         question.baselineInput = simulationInput(setup.baseline->scenario);
+    question.setup = setup;
     return question;
 }
 
@@ -45,7 +48,12 @@ void AnswerModel::ask(std::optional<Question> question) {
             isNew = true;
         }
     if (isNew)
+        m_difference.clear();
+    if (std::exchange(m_hinted, m_question ? m_question->setup : std::nullopt) != m_hinted
+        || isNew) {
+        m_hint = {};
         simulate();
+    }
     updatePrice();
     compose();
 }
@@ -54,15 +62,23 @@ void AnswerModel::ask(std::optional<Question> question) {
 void AnswerModel::simulate() {
     if (!m_sides[0].input && !m_sides[1].input)
         return m_job.cancel();
-    m_job.start([this, wanted = m_sides, needsCause = !m_verdict,
+    m_job.start([this, wanted = m_sides, needsCause = !m_verdict, setup = m_hinted,
                     estimates = &BackgroundEstimates::instance()](const LatestJob::Control& job) {
+        const AnswerEstimator estimate = [&](const ModelInput& input) {
+            return estimates->estimator(job.keepGoing)({input}, answerEffort).front();
+        };
         std::array<Simulated, 2> sides = wanted;
         for (auto& [input, result] : sides)
             if (input && !result.value)
-                result = timeOfEstimate(input->scenario,
-                    estimates->estimator(job.keepGoing)({*input}, answerEffort).front());
+                result = timeOfEstimate(input->scenario, estimate(*input));
         job.post([this, sides] { m_sides = sides; });
-        if (const std::optional<ModelInput>& own = sides[0].input; own && needsCause)
+        const std::optional<ModelInput>&own = sides[0].input, &other = sides[1].input;
+        if (own && other)
+            job.post(
+                [this, text = differenceText(*own, *other, estimate)] { m_difference = text; });
+        if (own && other && setup)
+            job.post([this, hint = winHint(*setup, estimate)] { m_hint = hint; });
+        if (own && needsCause)
             job.post(
                 [this, verdict = simulatedVerdict(*own, job.keepGoing)] { m_verdict = verdict; });
     });
@@ -97,6 +113,8 @@ void AnswerModel::compose() {
         facts.verdict->skippedShare = live->skippedShare;
         facts.verdict->guessingAccuracy = live->guessingAccuracy;
     }
+    facts.difference = m_difference;
+    facts.hint = m_hint;
     m_answer = makeAnswer(facts);
     if (m_answer.own.value || !m_answer.own.fits)
         m_answer.price = m_price.line();

@@ -18,6 +18,7 @@ public:
         /// What is simulated in place of those results; see simulationInput().
         std::optional<ModelInput> ownInput, baselineInput;
         bool hasPrice = true;
+        std::optional<ComparedSetup> setup; ///< if the user can change it; see winHint()
     };
 
     /// For a setup that has not run; none if it cannot run, or if only a run can tell its time.
@@ -53,6 +54,9 @@ private:
     std::optional<Question> m_question;
     std::array<Simulated, 2> m_sides; ///< the setup, and then its baseline
     std::optional<RunVerdict> m_verdict;
+    QString m_difference;
+    std::optional<ComparedSetup> m_hinted;
+    WinHint m_hint;
     SetupAnswer m_answer;
     std::optional<PricePair<Scenario>> m_priced;
     PriceModel m_price;

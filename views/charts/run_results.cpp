@@ -245,6 +245,8 @@ std::optional<AnswerModel::Question> RunResults::question() const {
     if (setup.baseline && !asked.baselineInput)
         asked.facts.other
             = {m_tried.secondsOf(setup.baseline->scenario, isMeasured, m_measurements)};
+    if (offersBaselines())
+        asked.setup = setup;
     return asked;
 }
 

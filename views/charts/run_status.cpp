@@ -64,6 +64,7 @@ RunStatus runStatus(const RunResults& results) {
     if (const QString warning = session.warning(); !warning.isEmpty()) {
         answer.cause = warning;
         answer.price = {};
+        answer.hint = {};
         status.isResult = false;
     }
     answer.cause = answer.cause.simplified();

@@ -74,6 +74,7 @@ CurvesPage::CurvesPage(WhatIfModel& model, RunResults& results, AdvicePanel* adv
     m_conclusion->baselines()->setEntries([this] { return baselineEntries(m_model.setup()); });
     connect(
         m_conclusion->baselines(), &BaselineButton::chosen, &m_model, &WhatIfModel::baselineChosen);
+    connect(m_conclusion, &Headline::offerAccepted, &m_model, &WhatIfModel::offerAccepted);
     const auto findRuns = qOverload<>(&QTimer::start);
     connect(&m_measurements, &Measurements::changed, &m_runsDelay, findRuns);
     connect(&m_model, &WhatIfModel::questionChanged, &m_runsDelay, findRuns);

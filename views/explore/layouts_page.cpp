@@ -130,6 +130,7 @@ void LayoutsPage::connectParts() {
     m_headline->baselines()->setEntries([this] { return baselineEntries(m_model.setup()); });
     connect(
         m_headline->baselines(), &BaselineButton::chosen, &m_model, &WhatIfModel::baselineChosen);
+    connect(m_headline, &Headline::offerAccepted, &m_model, &WhatIfModel::offerAccepted);
     connect(m_offer, &QPushButton::clicked, this, [this] {
         const ComparedSetup& setup = m_model.setup();
         if (const TransformerPreset* preset = matchingTransformer(setup.scenario))

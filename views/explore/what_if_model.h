@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/answer/setup_answer.h"
 #include "views/explore/curve_training.h"
 #include "views/widgets/latest_job.h"
 
@@ -64,6 +65,7 @@ signals:
     void chosen(const ringside::ScenarioRequest& request);
     void adopted(const ringside::ComparedSetup& setup, const QString& undoText);
     void baselineChosen(const ringside::BaselineChoice& choice);
+    void offerAccepted(const ringside::WinOffer& offer);
     void questionChanged();
     void curvesChanged();
     /// The user has set or used it.

@@ -161,15 +161,16 @@ std::string Playground::dispatch(const Json& request) {
     if (operation == "baselines")
         return jsonText(baselinesJson(request));
     if (operation == "run") {
-        const std::string effort = request.at("effort"), baseline = request.value("baseline", "");
+        const std::string effort = request.at("effort");
         return playgroundRun(scenarioFromLink(request.at("scenario")),
             {.effort = effort == "train" ? RunEffort::Train
                     : effort == "full"   ? RunEffort::Full
                                          : RunEffort::Quick,
                 .firstStepsOnly = request.value("compared", false),
                 .onlyTime = request.value("onlyTime", false),
-                .baseline
-                = baseline.empty() ? std::nullopt : std::optional(scenarioFromLink(baseline)),
+                .setup = effort == "quick" || request.value("compared", false)
+                    ? std::nullopt
+                    : std::optional(setupOfRequest(request)),
                 .progress = m_progress});
     }
     if (operation == "tried")

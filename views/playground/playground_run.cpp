@@ -87,15 +87,14 @@ QString calculationLine(const ModelInput& input, const EpochEstimate& estimate, 
         + (remark.isEmpty() ? QString() : QStringLiteral(". ") + remark);
 }
 
-QString runSummary(
-    const RunResult& result, double seconds, const std::optional<Scenario>& baseline) {
+QString runSummary(const RunResult& result, double seconds, const AnswerFacts& facts) {
     const Scenario& scenario = result.scenario;
     QStringList sentences;
     if (result.end.outcome != Outcome::Finished)
         sentences << PlaygroundText::tr("The run ended early: %1.")
                          .arg(QString::fromStdString(reasonOf(result)).remove(u'.'));
     if (result.verdict && !memoryExcess(scenario))
-        sentences << causeText(*result.verdict, scenario, seconds, baseline ? &*baseline : nullptr);
+        sentences << causeText(*result.verdict, scenario, seconds, facts.difference);
     const RunMetrics metrics = runMetrics(result);
     if (const double work
         = double(metrics.gradients) / double(metrics.steps * scenario.cluster.workers);
@@ -105,7 +104,15 @@ QString runSummary(
     if (!result.evaluations.empty() && !isRegression(scenario))
         sentences << PlaygroundText::tr("Test accuracy: %1.")
                          .arg(shareText(result.evaluations.back().testAccuracy));
-    return sentences.join(u' ');
+    return (sentences << facts.hint.condition).join(u' ').trimmed();
+}
+
+/// With the request that loads its setup.
+Json offerJson(const WinOffer& offer) {
+    Json request = baselineJson(offer.setup);
+    request["scenario"] = scenarioLink(scenarioOfRequest(offer.setup.request));
+    request["choices"] = offer.setup.request.toText();
+    return {{"text", offer.text.toStdString()}, {"request", request}};
 }
 
 /// The time of a part of a run is provisional. The final one is that of the desktop's headline.
@@ -221,13 +228,18 @@ std::string playgroundRun(const Scenario& scenario, const PlaygroundRunOptions& 
     const ModelInput input = modelInput(scenario, samples, 0);
     const EpochEstimate model = estimateEpoch(input, {estimateEffort(options.effort)});
     const Json time = timeJson(result, scenario, options.effort);
+    const AnswerFacts facts = options.setup && options.setup->baseline && simulationInput(scenario)
+        ? simulatedFacts(*options.setup, false)
+        : AnswerFacts();
     Json answer{{"hue", playgroundHue(scenario.architecture.kind)}, {"complete", !wanted},
-        {"summary", runSummary(result, time.at("seconds"), options.baseline).toStdString()},
+        {"summary", runSummary(result, time.at("seconds"), facts).toStdString()},
         {"calculation", calculationLine(input, model, options.effort).toStdString()},
         {"extent", runExtent(result, wanted, options.effort).toStdString()},
         {"settings", mainSettings(scenario).join(QStringLiteral(", ")).toStdString()},
         {"time", time}, {"epochsDiffer", epochsDiffer(result)},
         {"epochs", epochLines(result, model)}, {"nodes", nodeLines(result)}};
+    if (facts.hint.offer)
+        answer["offer"] = offerJson(*facts.hint.offer);
     if (simulation.train)
         answer["result"] = resultToJson(result);
     const PageData page

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/answer/baseline.h"
 #include "engine/scenario/scenario.h"
 
 #include <cstdint>
@@ -23,7 +24,7 @@ struct PlaygroundRunOptions {
     RunEffort effort = RunEffort::Quick;
     bool firstStepsOnly = false; ///< runs on one clock need steps without gaps
     bool onlyTime = false; ///< the answer has no other member
-    std::optional<Scenario> baseline; ///< of the headline, whose factor the summary does not repeat
+    std::optional<ComparedSetup> setup; ///< the summary explains the difference from its baseline
     PlaygroundProgress progress;
 };
 

@@ -47,9 +47,9 @@ int wrappedHeight(const QString& text, const QFont& font, int width) {
 
 } // namespace
 
-class Headline::PriceButton : public QAbstractButton {
+class Headline::LinkButton : public QAbstractButton {
 public:
-    explicit PriceButton(Headline* headline)
+    explicit LinkButton(Headline* headline)
         : QAbstractButton(headline)
         , m_headline(*headline) {
         setFocusPolicy(Qt::TabFocus); // after a click, Space still pauses
@@ -57,10 +57,10 @@ public:
         setCursor(Qt::PointingHandCursor);
         hide();
     }
-    void setPrice(const QString& price, bool isOffer) {
+    void setLink(const QString& text, bool isOffer) {
         m_isOffer = isOffer;
-        setText(price);
-        setVisible(!price.isEmpty());
+        setText(text);
+        setVisible(!text.isEmpty());
     }
 
 protected:
@@ -81,10 +81,18 @@ private:
 
 Headline::Headline(QWidget* parent)
     : QWidget(parent)
-    , m_price(new PriceButton(this))
+    , m_price(new LinkButton(this))
+    , m_offerButton(new LinkButton(this))
     , m_baselines(new BaselineButton(this))
     , m_sentenceSize(sentenceSize) {
     setTabOrder(m_baselines, m_price);
+    setTabOrder(m_price, m_offerButton);
+    connect(m_offerButton, &QAbstractButton::clicked, this, [this] {
+        if (m_offerButton->hasFocus())
+            setFocus(); // the button disappears
+        if (const std::optional<WinOffer> offer = m_offer)
+            emit offerAccepted(*offer);
+    });
     connect(m_price, &QAbstractButton::clicked, this, &Headline::priceClicked);
     // Orca reads no description of a label, so the details are part of the name.
     PaintedAccessible::install(
@@ -99,7 +107,8 @@ Headline::Headline(QWidget* parent)
 void Headline::continueTabOrder(QWidget* next) {
     setTabOrder(this, m_baselines);
     setTabOrder(m_baselines, m_price);
-    setTabOrder(m_price, next);
+    setTabOrder(m_price, m_offerButton);
+    setTabOrder(m_offerButton, next);
 }
 
 void Headline::setLive(bool live) {
@@ -135,7 +144,7 @@ void Headline::setAnswer(const SetupAnswer& answer, bool offersBaselines, bool i
     const QString result = answer.headline(), &price = answer.price.text;
     const bool needsStop = !result.isEmpty() && !result.endsWith(u'.') && !result.endsWith(u'…');
     const QString text = (result + (needsStop ? ". " : " ")
-        + (price.isEmpty() ? price : price + u' ') + answer.cause)
+        + (price.isEmpty() ? price : price + u' ') + answer.explanation())
                              .trimmed();
     QString lead = result.isEmpty() ? answer.cause : result;
     m_listLength = m_tagLength = 0;
@@ -159,12 +168,10 @@ void Headline::setAnswer(const SetupAnswer& answer, bool offersBaselines, bool i
             std::max(m_listLength, int(answer.baseline->name.size())), answer.baseline->colour});
     m_baselines->setVisible(m_listLength > 0);
     lead = withoutBreaksBeforeUnits(lead);
-    static const QRegularExpression sentenceEnd(QStringLiteral("(?<=\\.) "));
-    const QStringList sentences = answer.cause.split(sentenceEnd);
-    const qsizetype shown = !isBrief || result.isEmpty() ? sentences.size()
-        : price.isEmpty()                                ? 2
-                                                         : 1;
-    const QString omitted = sentences.mid(shown).join(u' ');
+    const QString omitted = isBrief && !result.isEmpty() && answer.cause.endsWith(answer.details)
+        ? answer.details
+        : QString();
+    m_offer = answer.hint.offer;
     if (std::exchange(m_omitted, omitted) == omitted && text == m_text && lead == m_lead)
         return;
     const int before = sizeHint().height();
@@ -173,9 +180,12 @@ void Headline::setAnswer(const SetupAnswer& answer, bool offersBaselines, bool i
 
     m_text = text;
     m_lead = lead;
-    m_below = result.isEmpty() ? QString()
-                               : withoutBreaksBeforeUnits(sentences.mid(0, shown).join(u' '));
-    m_price->setPrice(price, answer.price.isOffer);
+    m_below = result.isEmpty()
+        ? QString()
+        : withoutBreaksBeforeUnits(
+            (answer.cause.chopped(omitted.size()) + u' ' + answer.hint.condition).simplified());
+    m_offerButton->setLink(m_offer ? m_offer->text : QString(), true);
+    m_price->setLink(price, answer.price.isOffer);
     m_price->setToolTip(answer.price.explanation);
     placeButtons();
     if (sizeHint().height() != before)
@@ -220,8 +230,29 @@ int Headline::priceHeight(int width) const {
         withoutBreaksBeforeUnits(m_price->text()), scaledFont(m_sentenceSize), width);
 }
 
+QRect Headline::layOutCause(QTextLayout& layout, int width) const {
+    if (m_below.isEmpty())
+        return {};
+    layout.setText(m_below);
+    layout.setFont(sentenceFont());
+    const QFontMetrics metrics(scaledFont(m_sentenceSize));
+    const int pitch = metrics.lineSpacing(), space = metrics.horizontalAdvance(u' ');
+    QRect offer(0, -pitch, metrics.horizontalAdvance(m_offerButton->text()) + 2 * space, pitch);
+    layout.beginLayout();
+    for (QTextLine line = layout.createLine(); line.isValid(); line = layout.createLine()) {
+        line.setLineWidth(width);
+        offer.moveTo(qRound(line.naturalTextWidth()) + space, offer.y() + pitch);
+        line.setPosition(QPoint(0, offer.y()));
+    }
+    layout.endLayout();
+    if (m_offer && offer.right() >= width)
+        offer.moveTo(0, offer.y() + pitch);
+    return offer;
+}
+
 int Headline::belowHeight(int width) const {
-    return priceHeight(width) + wrappedHeight(m_below, sentenceFont(), width);
+    QTextLayout cause;
+    return priceHeight(width) + layOutCause(cause, width).bottom() + 1;
 }
 
 double Headline::layOutLead(QTextLayout& layout, const QFont& font, int width) const {
@@ -300,6 +331,9 @@ void Headline::placeButtons() {
             QRectF(left - 3, corner.y() + line.y(), right - left + 6, line.height()).toRect()
             & QRect(0, 0, width(), belowTop()));
     }
+    QTextLayout cause;
+    m_offerButton->setGeometry(
+        layOutCause(cause, width()).translated(0, belowTop() + priceHeight(width())));
     const QFontMetrics metrics(scaledFont(m_sentenceSize));
     m_price->setGeometry(0, belowTop(),
         std::min(width(), metrics.horizontalAdvance(m_price->text()) + metrics.height()),
@@ -370,13 +404,11 @@ void Headline::resizeEvent(QResizeEvent*) {
 void Headline::paintEvent(QPaintEvent*) {
     QPainter painter(this);
     painter.setPen(m_colour.isValid() ? m_colour : palette().color(QPalette::WindowText));
-    const int below = wrappedHeight(m_below, sentenceFont(), width());
-    QTextLayout lead;
+    QTextLayout lead, cause;
     const QPointF corner = placeLead(lead);
     lead.draw(&painter, corner);
-    painter.setFont(sentenceFont());
-    painter.drawText(
-        QRect(0, belowTop() + priceHeight(width()), width(), below), headlineFlags, m_below);
+    layOutCause(cause, width());
+    cause.draw(&painter, QPoint(0, belowTop() + priceHeight(width())));
 }
 
 } // namespace ringside

@@ -27,7 +27,8 @@ public:
     QString text() const { return m_text; }
     void setText(const QString& text) { setAnswer({.cause = text}); }
     /// The price stands between the headline and the cause, and can be clicked. With
-    /// `offersBaselines`, so can the baseline's name. A brief answer has two sentences below it.
+    /// `offersBaselines`, so can the baseline's name. A brief answer leaves out the details of its
+    /// cause.
     void setAnswer(const SetupAnswer& answer, bool offersBaselines = false, bool isBrief = false);
     /// The later sentences of a brief answer's cause, which are spoken but not shown.
     QString omitted() const { return m_omitted; }
@@ -58,6 +59,7 @@ public:
 
 signals:
     void priceClicked();
+    void offerAccepted(const ringside::WinOffer& offer);
 
 protected:
     void paintEvent(QPaintEvent* event) override;
@@ -67,10 +69,12 @@ protected:
     void focusInEvent(QFocusEvent* event) override;
 
 private:
-    class PriceButton;
+    class LinkButton;
 
     int priceHeight(int width) const;
     int belowHeight(int width) const;
+    /// Returns the place of the offer, which follows the last line and is as high as a line.
+    QRect layOutCause(QTextLayout&, int width) const;
     void placeButtons();
     /// Returns its height.
     double layOutLead(QTextLayout&, const QFont&, int width) const;
@@ -87,7 +91,8 @@ private:
     QString spokenText() const;
     void speakSettled();
 
-    PriceButton* m_price;
+    LinkButton *m_price, *m_offerButton;
+    std::optional<WinOffer> m_offer;
     BaselineButton* m_baselines;
     QString m_text, m_omitted;
     /// With no line break between a number and its unit. Without a result, the sentence leads.

@@ -200,6 +200,7 @@ void RunPage::connectViews() {
     BaselineButton* baselines = m_status->headline()->baselines();
     baselines->setEntries([this] { return baselineEntries(m_bench.setup.current()); });
     connect(baselines, &BaselineButton::chosen, &m_bench.setup, &SetupEdits::setBaseline);
+    connect(m_status->headline(), &Headline::offerAccepted, &m_bench.setup, &SetupEdits::accept);
     connect(&m_bench.results, &RunResults::changed, this, &RunPage::showPhase);
     connect(m_status, &StatusStrip::priceWanted, m_charts, &ChartColumn::openPrice);
     connect(m_workers, &WorkerPanel::visibilityChanged, m_animation,

@@ -287,6 +287,10 @@ void SetupEdits::adopt(const ComparedSetup& setup, const QString& text) {
     push(setup, Source::OtherScenario, text);
 }
 
+void SetupEdits::accept(const WinOffer& offer) {
+    push(offer.setup, Source::Choice, offer.text.chopped(1));
+}
+
 void SetupEdits::returnTo(const ComparedSetup& setup) {
     push(setup, Source::Choice, tr("Restore earlier settings"));
 }

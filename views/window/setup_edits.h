@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/answer/baseline.h"
+#include "engine/answer/setup_answer.h"
 
 #include <QDeadlineTimer>
 #include <QTimer>
@@ -41,6 +41,8 @@ public:
     void slide(const ScenarioRequest& chosen, bool continues);
     /// One choice that brings its own baseline.
     void adopt(const ComparedSetup& setup, const QString& text);
+    /// One choice that keeps the comparison with the same technique.
+    void accept(const WinOffer&);
     /// While exploring, a change stops the run in progress, and starts none.
     void setExploring(bool exploring);
     /// Chooses what differs from shown().

@@ -84,6 +84,7 @@ void WhatIfTab::connectEdits(WhatIfModel* model) {
     });
     connect(model, &WhatIfModel::adopted, edits, &SetupEdits::adopt);
     connect(model, &WhatIfModel::baselineChosen, edits, &SetupEdits::setBaseline);
+    connect(model, &WhatIfModel::offerAccepted, edits, &SetupEdits::accept);
     connect(edits, &SetupEdits::wasReset, model, &WhatIfModel::resetChart);
 }
 

@@ -33,6 +33,12 @@ class Lab {
       event.preventDefault();
       this.change({ set: /** @type {HTMLInputElement} */ ($('set-field')).value });
     };
+    $('summary').onclick = ({ target }) => {
+      const { offer } = this.edited.run;
+      if (!offer || !(target instanceof HTMLButtonElement)) return;
+      $('show-why').focus(); // the button that was pressed disappears
+      this.change(offer.request);
+    };
     connectDisclosures(() => this.#saveAddress());
     connectWorkers((slot, slow) => { this.editedIndex = slot; this.change({ slow }); });
     connectFiles(this);
@@ -204,7 +210,7 @@ class Lab {
     const due = shell.slots.filter(slot => (effort === 'full' ? slot.effort === 'quick' : slot.scenario.trainable));
     try {
       for (const [i, slot] of due.entries()) {
-        const request = { op: 'run', scenario: slot.scenario.link, baseline: slot.scenario.baseline, effort, compared: shell.slots.length > 1 };
+        const request = { op: 'run', ...setupOf(slot.scenario), effort, compared: shell.slots.length > 1 };
         slot.run = await this.#background.ask(request, done => $('progress').setAttribute('value', String((i + done) / due.length)));
         slot.effort = effort;
         showRuns(true);

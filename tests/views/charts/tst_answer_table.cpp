@@ -41,7 +41,8 @@ constexpr const char *noAnswer = "NO ANSWER", *impossibleFactor = "FACTOR WITHOU
 
 QString lineOf(const SetupAnswer& answer) {
     const QString tag = answer.baseline ? answer.baselineTag() : QString();
-    return answer.headline() + (tag.isEmpty() ? tag : " [" + tag + ']') + " | " + answer.cause;
+    return answer.headline() + (tag.isEmpty() ? tag : " [" + tag + ']') + " | "
+        + answer.explanation();
 }
 
 QString runAnswer(const ComparedSetup& setup) {

@@ -1,0 +1,374 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/answer/difference.h"
+
+#include "engine/answer/step_profile.h"
+#include "engine/scenario/architectures.h"
+#include "engine/scenario/cluster/stragglers.h"
+#include "engine/scenario/presets/cluster_links.h"
+#include "engine/scenario/transformer/transformer_memory.h"
+#include "engine/scenario/workload.h"
+#include "engine/words/catalog_words.h"
+#include "engine/words/node_names.h"
+#include "engine/words/number_text.h"
+
+#include <QCoreApplication>
+#include <QLocale>
+#include <QStringList>
+
+#include <algorithm>
+#include <cmath>
+
+namespace ringside {
+
+namespace {
+
+QString threeDigits(double value) {
+    return value >= 100 ? countText(std::llround(value)) : QLocale().toString(value, 'g', 3);
+}
+
+bool differNotably(double one, double other) {
+    return std::abs(one - other) > 0.02 * std::max(one, other);
+}
+
+bool hasSlowWorkers(const Scenario& scenario) {
+    return withoutStragglers(scenario) != scenario;
+}
+
+bool waitsForAll(const Scenario& scenario) {
+    const ArchitectureSettings& settings = scenario.architecture;
+    if (triggerOf(settings.kind) == Trigger::Quorum)
+        return settings.quorum >= scenario.cluster.workers;
+    return !isEager(settings.kind) && !updatesOnArrival(settings.kind);
+}
+
+bool waitsForNone(const Scenario& scenario) {
+    const ArchitectureSettings& settings = scenario.architecture;
+    return (triggerOf(settings.kind) == Trigger::First && settings.fullRoundEvery == 0
+               && settings.streakLimit == 0 && settings.pendingLimit == 0
+               && !settings.barrierEachRound)
+        || (updatesOnArrival(settings.kind) && !settings.stalenessBound);
+}
+
+/// Each rule gives a clause, or nothing if it does not explain this pair.
+class DifferenceWriter {
+    Q_DECLARE_TR_FUNCTIONS(Difference)
+public:
+    DifferenceWriter(const StepProfile& own, const StepProfile& other)
+        : m_own(own)
+        , m_other(other)
+        , m_settings(own.scenario.architecture)
+        , m_otherSettings(other.scenario.architecture) {
+        for (std::size_t index = 0; index < own.parts.size(); ++index)
+            if (const auto part = static_cast<StepPart>(index);
+                change(part) * longer() > change(m_main) * longer())
+                m_main = part;
+    }
+
+    QString sentence() const {
+        if (globalBatch(m_own.scenario) != globalBatch(m_other.scenario))
+            return steps() + u'.';
+        for (const auto rule : {&DifferenceWriter::learning, &DifferenceWriter::lateGradients,
+                 &DifferenceWriter::stragglers, &DifferenceWriter::communication})
+            if (const QString clause = (this->*rule)(); !clause.isEmpty())
+                return capital(clause) + u'.';
+        return capital(mainPart()) + u'.';
+    }
+
+private:
+    double longer() const { return m_own.seconds - m_other.seconds; }
+    bool isWithin(double share) const { return std::abs(longer()) < share * m_other.seconds; }
+    bool isTie() const { return isWithin(0.005); }
+    double change(StepPart part) const { return m_own.part(part) - m_other.part(part); }
+    bool agrees(double own, double other) const {
+        return differNotably(own, other) && (own - other) * longer() > 0;
+    }
+    bool hasOtherKind() const { return m_settings.kind != m_otherSettings.kind; }
+
+    static QString slowest(const Scenario& scenario) {
+        const std::vector<Rank> slower = slowerWorkers(scenario);
+        return slower.size() == 1 ? shortName(slower.front(), scenario.cluster.workers)
+                                  : tr("the slowest worker");
+    }
+
+    QString mainPart() const {
+        const StepPart part = isTie() ? StepPart::Communication : m_main;
+        const double own = m_own.part(part), other = m_other.part(part);
+        if (isTie() && std::max(own, other) < 0.02 * m_own.seconds
+            && m_own.part(StepPart::TensorAllreduces) == 0)
+            return tr("communication adds under 2 % to a step in both");
+        if (isTie())
+            return tr("a step takes %1 in both").arg(durationText(m_own.seconds));
+        const QStringList subjects{tr("computation takes %1"), tr("recomputation adds %1"),
+            tr("the pipeline bubble adds %1"), tr("the uneven split adds %1"),
+            tr("server updates add %1"), tr("tensor allreduces add %1"),
+            tr("communication adds %1"), tr("slow workers add %1")};
+        const QString subject = subjects.value(static_cast<qsizetype>(part));
+        const double negligible = 1e-3 * std::abs(longer());
+        if (other < negligible && own < negligible)
+            return tr("a step takes %1 instead of %2")
+                .arg(durationText(m_own.seconds), durationText(m_other.seconds));
+        if (own < negligible)
+            return tr("only in the baseline, %1")
+                .arg(subject.arg(tr("%1 per step").arg(durationText(other))));
+        return subject.arg(other < negligible
+                ? tr("%1 per step").arg(durationText(own))
+                : tr("%1 per step instead of %2").arg(durationText(own), durationText(other)));
+    }
+
+    QString steps() const {
+        const bool hasFewer = globalBatch(m_own.scenario) > globalBatch(m_other.scenario);
+        const QString count = isTimedPerStep(m_own.scenario)
+            ? tr("A global batch of %1 instead of %2")
+                  .arg(countText(globalBatch(m_own.scenario)),
+                      countText(globalBatch(m_other.scenario)))
+            : tr("%1 steps per epoch instead of %2")
+                  .arg(threeDigits(m_own.stepsPerEpoch), threeDigits(m_other.stepsPerEpoch));
+        if (isWithin(0.01))
+            return tr("%1, at nearly the same time per step").arg(count);
+        const QString link = m_main == StepPart::Communication ? serverLink() : QString();
+        return (hasFewer == (longer() > 0) ? tr("%1, but %2") : tr("%1, and %2"))
+            .arg(count, link.isEmpty() ? mainPart() : link);
+    }
+
+    QString learning() const {
+        return isTie() && differOnlyInLearning(m_own.scenario, m_other.scenario)
+            ? tr("this changes what is learned, not the messages or their timing")
+            : QString();
+    }
+
+    QString lateGradients() const {
+        const auto isRing
+            = [](ArchitectureKind kind) { return isEager(kind) || kind == ArchitectureKind::Ring; };
+        if (!isRing(m_settings.kind) || !isRing(m_otherSettings.kind)
+            || m_own.scenario.cluster != m_other.scenario.cluster
+            || m_own.sentBytes != m_other.sentBytes
+            || !(isEager(m_settings.kind) || isEager(m_otherSettings.kind))
+            || !isWithin(minDifference))
+            return {};
+        if (!hasSlowWorkers(m_own.scenario))
+            return tr("all workers are equally fast, so there is nobody to skip");
+        return !hasOtherKind() && m_settings.lateGradient != m_otherSettings.lateGradient
+            ? tr("this changes which late gradients count, not who waits")
+            : QString();
+    }
+
+    QString stragglers() const {
+        if (m_main != StepPart::Stragglers || isTie())
+            return {};
+        const Scenario &own = m_own.scenario, &other = m_other.scenario;
+        if (own.cluster == other.cluster)
+            return whoIsAwaited();
+        const double cost = m_own.part(m_main), otherCost = m_other.part(m_main);
+        if (isEager(m_settings.kind) && std::min(cost, otherCost) < -0.01 * m_own.seconds)
+            return cost < otherCost
+                ? tr("late workers keep computing during the allreduce, which hides it")
+                : tr("in the baseline, more workers are late, and keep computing during the "
+                     "allreduce");
+        if (own.cluster.stragglers == other.cluster.stragglers || !hasSlowWorkers(own))
+            return {};
+        if (waitsForNone(own))
+            return longer() > 0
+                ? tr("nobody waits for %1, but fewer gradients are computed per second")
+                      .arg(slowest(own))
+                : tr("nobody waits in either, but more gradients are computed per second");
+        return waitsForAll(own) && !hasSlowWorkers(other)
+            ? tr("the others wait for %1, which adds %2 to a step of %3")
+                  .arg(slowest(own), durationText(cost), durationText(m_own.seconds - cost))
+            : QString();
+    }
+
+    QString whoIsAwaited() const {
+        const Scenario &own = m_own.scenario, &other = m_other.scenario;
+        const QString name = slowest(own);
+        const Trigger trigger = triggerOf(m_settings.kind);
+        if (!hasOtherKind() && trigger == Trigger::Quorum
+            && m_settings.quorum != m_otherSettings.quorum)
+            return tr("a round waits for %1 workers instead of %2")
+                .arg(m_settings.quorum)
+                .arg(m_otherSettings.quorum);
+        if (!hasOtherKind())
+            return {};
+        if (longer() > 0)
+            return waitsForAll(other) ? QString()
+                : waitsForAll(own)    ? tr("the others always wait for %1").arg(name)
+                : trigger == Trigger::Drawn
+                ? tr("a round waits for a random worker, which is sometimes a slow one")
+                : QString();
+        if (waitsForNone(own))
+            return waitsForNone(other) ? QString() : tr("nobody waits for %1").arg(name);
+        if (!waitsForAll(other))
+            return {};
+        if (trigger == Trigger::Drawn)
+            return tr("a round waits for one random worker, and so only sometimes for %1")
+                .arg(name);
+        if (trigger == Trigger::Quorum && !waitsForAll(own))
+            return tr("a round waits for the first %1 workers, not for %2")
+                .arg(m_settings.quorum)
+                .arg(name);
+        return exchangesWeights(m_settings.kind) && computeTimesVary(own)
+            ? tr("not every step waits for all workers, so delays partly even out")
+            : QString();
+    }
+
+    QString communication() const {
+        if (m_main != StepPart::Communication && !isTie()
+            && !(m_main == StepPart::TensorAllreduces && hasOtherKind()))
+            return {};
+        if (networkSpeed(m_own.scenario.cluster) != networkSpeed(m_other.scenario.cluster))
+            return network();
+        if (m_own.scenario.cluster.stragglers != m_other.scenario.cluster.stragglers)
+            return {};
+        for (const auto rule :
+            {&DifferenceWriter::overlap, &DifferenceWriter::period, &DifferenceWriter::asynchrony,
+                &DifferenceWriter::serverLink, &DifferenceWriter::split})
+            if (QString clause = (this->*rule)(); !clause.isEmpty())
+                return clause;
+        return hopsAndBytes();
+    }
+
+    QString network() const {
+        const ClusterSettings &own = m_own.scenario.cluster, &other = m_other.scenario.cluster;
+        if (isTie() || m_settings != m_otherSettings)
+            return {};
+        if (own.bandwidthBitsPerS == other.bandwidthBitsPerS && rackCount(own) == 1
+            && rackCount(other) == 1 && m_own.hops > 1 && !hasLocalSteps(m_settings.kind)
+            && agrees(own.latencyS, other.latencyS))
+            return tr("each of a step's %1 hops has %2 of latency instead of %3")
+                .arg(threeDigits(m_own.hops), durationText(own.latencyS),
+                    durationText(other.latencyS));
+        const double compute = m_own.part(StepPart::Compute);
+        return differNotably(compute, m_other.part(StepPart::Compute))
+            ? QString()
+            : tr("%1; computation stays at %2").arg(mainPart(), durationText(compute));
+    }
+
+    QString overlap() const {
+        if (m_settings.overlap == m_otherSettings.overlap || hasOtherKind()
+            || m_own.sentBytes != m_other.sentBytes)
+            return {};
+        const bool isOn = m_settings.overlap > m_otherSettings.overlap;
+        const double hidden = isOn ? -longer() : longer();
+        if (isTie() && m_settings.overlap != Overlap::None
+            && m_otherSettings.overlap != Overlap::None)
+            return tr("the next forward pass needs the layer that is sent last, so it hides "
+                      "nothing more");
+        if (hidden <= 0 || isWithin(1e-4)
+            || hidden > (isOn ? m_other : m_own).part(StepPart::Communication) * 1.001)
+            return {};
+        return (isOn
+                ? tr("computation hides %1 of the %2 of communication per step")
+                : tr("in the baseline, computation hides %1 of the %2 of communication per step"))
+            .arg(durationText(hidden),
+                durationText((isOn ? m_other : m_own).part(StepPart::Communication)));
+    }
+
+    QString period() const {
+        const int own = localStepCount(m_settings), other = localStepCount(m_otherSettings);
+        const auto every = [](int count) {
+            return count == 1 ? tr("every step") : tr("every %1 steps").arg(count);
+        };
+        return agrees(other, own)
+            ? tr("workers communicate %1 instead of %2").arg(every(own), every(other))
+            : QString();
+    }
+
+    QString asynchrony() const {
+        const bool own = updatesOnArrival(m_settings.kind),
+                   other = updatesOnArrival(m_otherSettings.kind);
+        if (own && other && m_settings.servers != m_otherSettings.servers
+            && isWithin(minDifference))
+            return tr("workers take turns on the server's link, so their own links are the limit");
+        if (own == other || m_own.serverGradients != m_other.serverGradients
+            || own == (longer() > 0) || isTie())
+            return {};
+        return own
+            ? tr("workers take turns, so the server sends to some while it receives from others")
+            : tr("all workers queue at the server at once, first to push and then to pull");
+    }
+
+    QString serverLink() const {
+        const double own = m_own.serverGradients, other = m_other.serverGradients;
+        const auto gradients = [](double count) {
+            return count == 1 ? tr("1 gradient") : tr("%1 gradients").arg(threeDigits(count));
+        };
+        const auto link = [&](const StepProfile& side) {
+            return (serverCount(side.scenario) == 1 ? tr("the server's link carries %1 per step")
+                                                    : tr("a server's link carries %1 per step"))
+                .arg(gradients(side.serverGradients));
+        };
+        if (isTie() || !agrees(own, other))
+            return {};
+        if (own > 0 && other > 0)
+            return tr("%1 instead of %2").arg(link(m_own), threeDigits(other));
+        const StepProfile &central = own > 0 ? m_own : m_other, &peers = own > 0 ? m_other : m_own;
+        const double sent = peers.sentBytes / central.sentBytes;
+        if (splitsModel(peers.scenario.architecture.kind) || sent >= central.serverGradients)
+            return {};
+        return own > 0 ? tr("%1, against %2 per worker").arg(link(central), threeDigits(sent))
+                       : tr("each worker sends %1, whereas %2").arg(gradients(sent), link(central));
+    }
+
+    QString split() const {
+        const bool own = splitsModel(m_settings.kind), other = splitsModel(m_otherSettings.kind);
+        if (own == other || replicaCount((own ? m_own : m_other).scenario) > 1
+            || !agrees(m_own.sentBytes, m_other.sentBytes)
+            || supports(m_own.scenario, Capability::GpuCosts))
+            return {};
+        return (own ? tr("a worker sends %1 of activations per step instead of %2 of gradients")
+                    : tr("a worker sends %1 of gradients per step instead of %2 of activations"))
+            .arg(bytesText(m_own.sentBytes), bytesText(m_other.sentBytes));
+    }
+
+    QString hopsAndBytes() const {
+        if (m_own.hops == 0 || m_other.hops == 0
+            || localStepCount(m_settings) != localStepCount(m_otherSettings))
+            return {};
+        const bool isUplink = m_own.uplinkBytes > 0 && m_other.uplinkBytes > 0
+            && !differNotably(m_own.sentBytes, m_other.sentBytes);
+        const double own = isUplink ? m_own.uplinkBytes : m_own.sentBytes,
+                     other = isUplink ? m_other.uplinkBytes : m_other.sentBytes;
+        const bool hasBytes
+            = differNotably(own, other) && m_own.serverGradients == m_other.serverGradients,
+            hasHops = m_own.hops != m_other.hops && !hasLocalSteps(m_settings.kind);
+        const QString bytes = (!isUplink ? tr("a worker sends %1 per step instead of %2")
+                : m_own.scenario.cluster.gpusPerNode
+                ? tr("%1 leave each node per step instead of %2")
+                : tr("%1 leave each rack per step instead of %2"))
+                                  .arg(bytesText(own), bytesText(other));
+        const QString hops
+            = (m_own.hops == 1 ? tr("%1 hop instead of %2") : tr("%1 hops instead of %2"))
+                  .arg(threeDigits(m_own.hops), threeDigits(m_other.hops));
+        const bool bytesAgree = hasBytes && agrees(own, other),
+                   hopsAgree = hasHops && agrees(m_own.hops, m_other.hops);
+        if (hasBytes && isTie() && m_settings.overlap != Overlap::None
+            && m_otherSettings.overlap != Overlap::None)
+            return tr("%1, but computation hides the difference").arg(bytes);
+        if (!bytesAgree && !hopsAgree)
+            return {};
+        if (!hasBytes || !hasHops)
+            return hasBytes                 ? bytes
+                : differNotably(own, other) ? hops
+                                            : tr("%1, for the same bytes").arg(hops);
+        if (bytesAgree && hopsAgree)
+            return tr("%1, in %2").arg(bytes, hops);
+        return hopsAgree ? tr("%1, although %2").arg(hops, bytes)
+                         : tr("%1, but %2").arg(hops, bytes);
+    }
+
+    const StepProfile &m_own, &m_other;
+    const ArchitectureSettings &m_settings, &m_otherSettings;
+    StepPart m_main = StepPart::Communication; ///< changes most, in the direction of the whole step
+};
+
+} // namespace
+
+QString differenceText(
+    const ModelInput& own, const ModelInput& baseline, const AnswerEstimator& estimate) {
+    if (!haveSameWorkload(own.scenario, baseline.scenario)
+        || haveSameSettings(own.scenario, baseline.scenario) || memoryExcess(own.scenario)
+        || memoryExcess(baseline.scenario))
+        return {};
+    return DifferenceWriter({own, estimate}, {baseline, estimate}).sentence();
+}
+
+} // namespace ringside

@@ -1,0 +1,194 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/answer/win_hint.h"
+
+#include "engine/scenario/adaptation/model_adaptation.h"
+#include "engine/scenario/architectures.h"
+#include "engine/scenario/presets/cluster_links.h"
+#include "engine/scenario/transformer/transformer_memory.h"
+#include "engine/scenario/workload.h"
+#include "engine/setup/choices.h"
+#include "engine/words/number_text.h"
+
+#include <QCoreApplication>
+
+#include <algorithm>
+
+namespace ringside {
+
+namespace {
+
+struct WinHintText {
+    Q_DECLARE_TR_FUNCTIONS(WinHint)
+};
+
+std::optional<Advantage> advantageOver(const Scenario& setup, const Scenario& baseline) {
+    using enum WinCondition;
+    const ArchitectureSettings &own = setup.architecture, &other = baseline.architecture;
+    if (setup.cluster.workers != baseline.cluster.workers)
+        return std::nullopt;
+    if (own.kind != other.kind) {
+        Advantage advantage = architecture(own.kind).advantage;
+        if (splitsModel(own.kind) && (shardsState(other.kind) || splitsModel(other.kind)))
+            return Advantage{LowBandwidth,
+                hasFeature(own.kind, HasStages)
+                    ? QT_TRANSLATE_NOOP("Catalog", "Wins when the network is slow.")
+                    : QT_TRANSLATE_NOOP(
+                        "Catalog", "Used within a node, to relieve memory and the network.")};
+        const bool isPeer
+            = own.kind == ArchitectureKind::Ring && familyOf(other.kind) == Family::Allreduce;
+        return other.kind == referenceOf(own.kind) || isPeer ? std::optional(advantage)
+                                                             : std::nullopt;
+    }
+    if (own.overlap > other.overlap && own.zeroStage == other.zeroStage)
+        return other.overlap == Overlap::None
+            ? Advantage{HideableTransfers,
+                QT_TRANSLATE_NOOP(
+                    "Catalog", "Wins when many layers take about as long to send as to compute.")}
+            : Advantage{None,
+                QT_TRANSLATE_NOOP("Catalog", "Used together with sending the first layers first.")};
+    if (triggerOf(own.kind) == Trigger::Quorum && own.quorum != other.quorum)
+        return own.quorum < other.quorum
+            ? Advantage{VaryingTimes,
+                QT_TRANSLATE_NOOP("Catalog", "Wins when many workers are slow at times.")}
+            : Advantage{None,
+                QT_TRANSLATE_NOOP("Catalog",
+                    "A larger quorum is used for fresher gradients when workers are slow.")};
+    if (isEager(own.kind) && own.lateGradient != other.lateGradient)
+        return Advantage{None,
+            own.lateGradient == LateGradient::Accumulate
+                ? QT_TRANSLATE_NOOP("Catalog", "Used so that a straggler's work is not lost.")
+                : QT_TRANSLATE_NOOP("Catalog", "Used to limit staleness when workers are slow.")};
+    return std::nullopt;
+}
+
+std::vector<Choice> linkChanges(const Scenario& scenario, WinCondition condition) {
+    const LinkSpeed now = networkSpeed(scenario.cluster);
+    std::vector<Choice> changes;
+    const auto add = [&](const QString& text, LinkSpeed speed) {
+        changes.push_back({rackCount(scenario.cluster) > 1 && !scenario.cluster.gpusPerNode
+                ? WinHintText::tr("%1 between racks").arg(text)
+                : text,
+            [speed](Scenario& changed) { setNetworkSpeed(changed.cluster, speed); }});
+    };
+    if (condition == WinCondition::HighLatency) {
+        for (const double latency : {5e-3, 20e-3, 100e-3})
+            if (latency > now.latencyS)
+                add(durationText(latency), {now.bandwidthBitsPerS, latency});
+        return changes;
+    }
+    for (const double rate : {1e11, 1e10, 1e9, 1e8, 1e7, 1e6})
+        if (const double ratio = rate / now.bandwidthBitsPerS; ratio > 1e-3
+            && (ratio < 0.5
+                || (condition == WinCondition::HideableTransfers && ratio > 2 && ratio < 200)))
+            add(rateText(rate), {rate, now.latencyS});
+    return changes;
+}
+
+/// Each change together with another one.
+std::vector<Choice> combinedChanges(std::vector<Choice> changes, const Choice& further) {
+    for (Choice& change : changes)
+        change = {WinHintText::tr("%1 with %2").arg(change.text, further.text),
+            [first = change.apply, second = further.apply](Scenario& changed) {
+                first(changed);
+                second(changed);
+            }};
+    return changes;
+}
+
+Choice workerChange(int workers) {
+    return {
+        workersText(workers), [workers](Scenario& changed) { changed.cluster.workers = workers; }};
+}
+
+/// From the most familiar to the most extreme.
+std::vector<Choice> changesToward(WinCondition condition, const Scenario& scenario) {
+    using enum WinCondition;
+    if (condition == None)
+        return {};
+    const int workers = scenario.cluster.workers;
+    std::vector<Choice> changes;
+    if (condition == Straggler || condition == VaryingTimes) {
+        changes = stragglerChoices(scenario);
+        std::erase_if(changes, [&](const Choice& choice) {
+            Scenario changed = scenario;
+            choice.apply(changed);
+            return std::ranges::none_of(changed.cluster.stragglers, [](const auto& one) {
+                return one.kind == StragglerKind::VideoLike
+                    || (one.kind == StragglerKind::Fixed && one.factor == 4);
+            });
+        });
+    } else {
+        changes = linkChanges(scenario, condition);
+    }
+    constexpr int manyHopsWorkers = 8;
+    if (workers < (condition == HighLatency ? manyHopsWorkers : 3) && !scenario.cluster.gpusPerNode)
+        return combinedChanges(changes, workerChange(manyHopsWorkers));
+    const int twoNodes = 2 * scenario.cluster.gpusPerNode.value_or(0);
+    if (twoNodes > 2 && (workers < twoNodes || (condition == SlowUplinks && workers > twoNodes)))
+        return combinedChanges(changes, workerChange(twoNodes));
+    if (condition == HideableTransfers && supports(scenario, Capability::Training)
+        && !isDeepModel(scenario)) {
+        const Choice deep{WinHintText::tr("%1 layers").arg(deepLayers(scenario).size() - 1),
+            [](Scenario& changed) { changed = withDeepModel(changed); }};
+        changes = combinedChanges(changes, deep);
+        changes.insert(changes.begin(), deep);
+    }
+    return changes;
+}
+
+ScenarioRequest afterChange(const ScenarioRequest& request, const Choice& change) {
+    const Scenario shown = request.adapted().scenario;
+    Scenario edited = shown;
+    change.apply(edited);
+    return request.withEdit(shown, edited);
+}
+
+/// The time per sample over the baseline's; none if the headline would have no factor.
+std::optional<double> timeRatio(const ComparedSetup& setup, const AnswerEstimator& estimate) {
+    if (!setup.baseline || !setup.request.adapted().errors.empty())
+        return std::nullopt;
+    std::vector<double> times;
+    for (const Scenario* side : {&setup.scenario, &setup.baseline->scenario}) {
+        const std::optional<ModelInput> input = simulationInput(*side);
+        if (!input || memoryExcess(*side))
+            return std::nullopt;
+        const EpochEstimate known = estimate(*input);
+        if (known.source == EstimateSource::Approximation)
+            return std::nullopt;
+        times.push_back(known.stepSeconds / static_cast<double>(globalBatch(*side)));
+    }
+    return times[0] / times[1];
+}
+
+bool savesMemory(const Scenario& own, const Scenario& baseline) {
+    return supports(own, Capability::Memory)
+        && peakWorkerMemory(own).total() <= winningRatio * peakWorkerMemory(baseline).total();
+}
+
+} // namespace
+
+WinHint winHint(const ComparedSetup& setup, const AnswerEstimator& estimate) {
+    if (!setup.baseline)
+        return {};
+    const Baseline& baseline = *setup.baseline;
+    const std::optional<Advantage> advantage = advantageOver(setup.scenario, baseline.scenario);
+    if (!advantage || timeRatio(setup, estimate).value_or(0) <= winningRatio)
+        return {};
+    WinHint hint{QCoreApplication::translate("Catalog", std::string(advantage->text).c_str())};
+    if (savesMemory(setup.scenario, baseline.scenario))
+        return hint;
+    for (const Choice& change : changesToward(advantage->condition, setup.scenario)) {
+        ComparedSetup changed(afterChange(setup.request, change),
+            {.chosen = afterChange(baseline.request, change),
+                .undone = setup.request,
+                .heldRival = setup.choice.heldRival});
+        if (changed.baseline && isFairRival(changed.scenario, changed.baseline->request.adapted())
+            && timeRatio(changed, estimate).value_or(1) <= winningRatio) {
+            hint.offer = {WinHintText::tr("Try %1.").arg(change.text), std::move(changed)};
+            break;
+        }
+    }
+    return hint;
+}
+
+} // namespace ringside

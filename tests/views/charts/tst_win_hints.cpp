@@ -1,0 +1,120 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/answer/step_profile.h"
+#include "engine/answer/win_hint.h"
+#include "engine/scenario/architectures.h"
+#include "engine/scenario/presets/cluster_links.h"
+#include "engine/scenario/schema/scenario_json.h"
+#include "engine/setup/architecture_options.h"
+#include "engine/setup/model_list.h"
+
+#include <QTest>
+
+using namespace ringside;
+
+class WinHintsTest : public QObject {
+    Q_OBJECT
+
+    static ScenarioRequest first() {
+        return ScenarioRequest(scenarioFromJson(builtInScenarios().front().text));
+    }
+    static ScenarioRequest with(const ScenarioRequest& request, const Choice& choice) {
+        const Scenario shown = request.adapted().scenario;
+        Scenario edited = shown;
+        choice.apply(edited);
+        return request.withEdit(shown, edited);
+    }
+    static ScenarioRequest withStraggler() {
+        const ScenarioRequest eight = first().withWorkers(8);
+        return with(eight, stragglerChoices(eight.scenario()).at(2));
+    }
+    static ComparedSetup choosing(const ScenarioRequest& start, ArchitectureKind kind) {
+        const ScenarioRequest from
+            = start.architecture() == kind ? start.withArchitecture(ArchitectureKind::Ps) : start;
+        return afterChoice(ComparedSetup(from), from.withArchitecture(kind));
+    }
+
+    /// Returns whether the setup wins, or offers a click.
+    static bool winsOrOffers(const ComparedSetup& setup) {
+        if (!setup.baseline)
+            return false;
+        const AnswerEstimator estimate = directAnswerEstimator();
+        const auto wins = [&](const Scenario& own, const Scenario& other) {
+            return estimate(modelInput(own, 0)).wholeEpochSeconds()
+                <= 0.9 * estimate(modelInput(other, 0)).wholeEpochSeconds();
+        };
+        const Scenario& before = setup.baseline->scenario;
+        const std::optional<WinOffer> offer = winHint(setup, estimate).offer;
+        if (!offer)
+            return wins(setup.scenario, before)
+                || peakWorkerMemory(setup.scenario).total()
+                <= 0.9 * peakWorkerMemory(before).total();
+        Scenario own = offer->setup.scenario,
+                 other = offer->setup.baseline.value_or(Baseline()).scenario;
+        const QByteArray name
+            = architecture(own.architecture.kind).id.data() + (": " + offer->text).toUtf8();
+        [&] {
+            QVERIFY2(other.architecture.kind == before.architecture.kind && wins(own, other), name);
+            for (Scenario* side : {&own, &other}) { // the workers stay as offered
+                setNetworkSpeed(side->cluster, networkSpeed(setup.scenario.cluster));
+                side->cluster.stragglers = setup.scenario.cluster.stragglers;
+                side->model = setup.scenario.model;
+            }
+            QVERIFY2(!wins(own, other), name);
+        }();
+        qInfo("%s", name.data());
+        return true;
+    }
+
+    static int walk(const ScenarioRequest& start) {
+        int count = 0;
+        for (const Architecture& row : catalog()) {
+            if (!suitsWorkload(row.kind, start.scenario()))
+                continue;
+            const ComparedSetup setup = choosing(start, row.kind);
+            count += winsOrOffers(setup) ? 1 : 0;
+            for (const ArchitectureOption& option : mainOptions(setup.scenario))
+                for (const Choice& choice : option.choices)
+                    if (row.kind == ArchitectureKind::Ring || row.trigger == Trigger::Quorum)
+                        winsOrOffers(afterChoice(setup, with(setup.request, choice)));
+        }
+        return count;
+    }
+
+private slots:
+    void everyArchitectureWinsFromTheFirstRun() { QCOMPARE(walk(first()), 17); }
+    void offersWinWithAStraggler() {
+        QCOMPARE(walk(withStraggler().withArchitecture(ArchitectureKind::EagerSolo)), 17);
+    }
+    void offersWinForResNet() {
+        const ModelList models(first());
+        QCOMPARE(walk(models.choose(static_cast<int>(models.mlpCount()))), 15);
+    }
+
+    /// Thakur, Rabenseifner and Gropp (2005): 2 (w - 1), log2 w and 2 log2 w.
+    void hopsAreThePublishedOnes() {
+        using enum ArchitectureKind;
+        for (const auto& [kind, hops] :
+            {std::pair{Ring, 14.0}, {RecursiveDoubling, 3.0}, {HalvingDoubling, 6.0}})
+            QCOMPARE(
+                StepProfile(
+                    modelInput(first().withWorkers(8).withArchitecture(kind).adapted().scenario, 0),
+                    directAnswerEstimator())
+                    .hops,
+                hops);
+    }
+
+    void theCauseNamesWhatDiffers() {
+        using enum ArchitectureKind;
+        const auto causeOf = [](const ScenarioRequest& start, ArchitectureKind kind) {
+            return makeAnswer(simulatedFacts(choosing(start, kind), false)).cause;
+        };
+        QCOMPARE(causeOf(first().withWorkers(8), HalvingDoubling),
+            "6 hops instead of 14, for the same bytes.");
+        QCOMPARE(causeOf(withStraggler(), EagerSolo), "Nobody waits for W3.");
+        QVERIFY(causeOf(first().withWorkers(8), Ps)
+                    .startsWith("The server's link carries 8 gradients per step"));
+    }
+};
+
+QTEST_GUILESS_MAIN(WinHintsTest)
+#include "tst_win_hints.moc"
