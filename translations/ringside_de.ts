@@ -119,6 +119,10 @@
         <source>These workers do not hold whole replicas of the usual size, so the model is split differently.</source>
         <translation>Diese Worker ergeben keine ganzen Replikate der üblichen Größe; das Modell wird daher anders aufgeteilt.</translation>
     </message>
+    <message>
+        <source>Sharding does not divide the activations, which are too large for a GPU without recomputation.</source>
+        <translation>Sharding teilt die Aktivierungen nicht auf, und ohne Neuberechnung sind sie zu groß für eine GPU.</translation>
+    </message>
 </context>
 <context>
     <name>AdjustedSetup</name>
@@ -387,6 +391,34 @@
     <message>
         <source>Here each GPU has its own network link, also in the baseline.</source>
         <translation>Hier hat jede GPU ihren eigenen Netzwerk-Link, auch in der Vergleichsbasis.</translation>
+    </message>
+    <message>
+        <source>Summing within each node first would divide the server traffic by %1.</source>
+        <translation>Vorheriges Summieren in jedem Knoten würde den Serververkehr durch %1 teilen.</translation>
+    </message>
+    <message>
+        <source>The baseline does not overlap communication.</source>
+        <translation>Die Vergleichsbasis überlappt die Kommunikation nicht.</translation>
+    </message>
+    <message>
+        <source>The ZeRO-3 estimate is optimistic above %1 GPUs.</source>
+        <translation>Über %1 GPUs ist die Schätzung für ZeRO-3 optimistisch.</translation>
+    </message>
+    <message>
+        <source>Activations are recomputed to save memory.</source>
+        <translation>Aktivierungen werden neu berechnet, um Speicher zu sparen.</translation>
+    </message>
+    <message>
+        <source>All workers share one node.</source>
+        <translation>Alle Worker teilen sich einen Knoten.</translation>
+    </message>
+    <message>
+        <source>without emulation</source>
+        <translation>ohne Emulation</translation>
+    </message>
+    <message>
+        <source>no slowdown</source>
+        <translation>keine Verlangsamung</translation>
     </message>
 </context>
 <context>
@@ -1053,6 +1085,70 @@
     <message>
         <source>Bandwidth (6 links of 20 GB/s) and latency are the values of NCCL&apos;s cost model, not measurements (github.com/NVIDIA/nccl, src/graph).</source>
         <translation>Bandbreite (6 Links mit 20 GB/s) und Latenz stammen aus dem Kostenmodell von NCCL, nicht aus Messungen (github.com/NVIDIA/nccl, src/graph).</translation>
+    </message>
+    <message>
+        <source>Wins when the network is slow.</source>
+        <translation>Gewinnt bei langsamem Netz.</translation>
+    </message>
+    <message>
+        <source>Used within a node, to relieve memory and the network.</source>
+        <translation>Entlastet innerhalb eines Knotens Speicher und Netz.</translation>
+    </message>
+    <message>
+        <source>Wins when many layers take about as long to send as to compute.</source>
+        <translation>Gewinnt, wenn viele Schichten ähnlich lange gesendet wie berechnet werden.</translation>
+    </message>
+    <message>
+        <source>Used together with sending the first layers first.</source>
+        <translation>Nützt, wenn die ersten Schichten zuerst gesendet werden.</translation>
+    </message>
+    <message>
+        <source>Wins when many workers are slow at times.</source>
+        <translation>Gewinnt, wenn viele Worker zeitweise langsam sind.</translation>
+    </message>
+    <message>
+        <source>A larger quorum is used for fresher gradients when workers are slow.</source>
+        <translation>Ein größeres Quorum gibt bei langsamen Workern frischere Gradienten.</translation>
+    </message>
+    <message>
+        <source>Used so that a straggler&apos;s work is not lost.</source>
+        <translation>So geht die Arbeit eines Nachzüglers nicht verloren.</translation>
+    </message>
+    <message>
+        <source>Used to limit staleness when workers are slow.</source>
+        <translation>Begrenzt bei langsamen Workern die Staleness.</translation>
+    </message>
+    <message>
+        <source>Used for large gradients: no allreduce sends fewer bytes.</source>
+        <translation>Für große Gradienten: Kein Allreduce sendet weniger Bytes.</translation>
+    </message>
+    <message>
+        <source>Used to save memory, even over slow links.</source>
+        <translation>Spart Speicher, auch bei langsamen Verbindungen.</translation>
+    </message>
+    <message>
+        <source>Used to save memory, over fast links.</source>
+        <translation>Spart Speicher, braucht aber schnelle Verbindungen.</translation>
+    </message>
+    <message>
+        <source>Used to save memory.</source>
+        <translation>Dient dazu, Speicher zu sparen.</translation>
+    </message>
+    <message>
+        <source>Wins when few racks or nodes have slow links between them.</source>
+        <translation>Gewinnt, wenn wenige Racks oder Knoten langsam verbunden sind.</translation>
+    </message>
+    <message>
+        <source>Wins when latency is high.</source>
+        <translation>Gewinnt bei hoher Latenz.</translation>
+    </message>
+    <message>
+        <source>Wins when latency is very high.</source>
+        <translation>Gewinnt bei sehr hoher Latenz.</translation>
+    </message>
+    <message>
+        <source>Wins when some workers are slow.</source>
+        <translation>Gewinnt, wenn Worker langsam sind.</translation>
     </message>
 </context>
 <context>
@@ -2159,6 +2255,285 @@
     <message>
         <source>fresh and stale</source>
         <translation>frisch und veraltet</translation>
+    </message>
+</context>
+<context>
+    <name>Difference</name>
+    <message>
+        <source>the slowest worker</source>
+        <translation>den langsamsten Worker</translation>
+    </message>
+    <message>
+        <source>%1, and %2</source>
+        <translation>%1, und %2</translation>
+    </message>
+    <message>
+        <source>communication adds under 2 % to a step in both</source>
+        <translation>Kommunikation verlängert einen Schritt bei beiden um weniger als 2 %</translation>
+    </message>
+    <message>
+        <source>a step takes %1 in both</source>
+        <translation>ein Schritt dauert bei beiden %1</translation>
+    </message>
+    <message>
+        <source>computation takes %1</source>
+        <translation>das Rechnen dauert %1</translation>
+    </message>
+    <message>
+        <source>recomputation adds %1</source>
+        <translation>die Neuberechnung kostet %1</translation>
+    </message>
+    <message>
+        <source>the pipeline bubble adds %1</source>
+        <translation>die Pipeline-Bubble kostet %1</translation>
+    </message>
+    <message>
+        <source>the uneven split adds %1</source>
+        <translation>die ungleiche Aufteilung kostet %1</translation>
+    </message>
+    <message>
+        <source>server updates add %1</source>
+        <translation>Server-Updates kosten %1</translation>
+    </message>
+    <message>
+        <source>tensor allreduces add %1</source>
+        <translation>Tensor-Allreduces kosten %1</translation>
+    </message>
+    <message>
+        <source>communication adds %1</source>
+        <translation>Kommunikation kostet %1</translation>
+    </message>
+    <message>
+        <source>slow workers add %1</source>
+        <translation>langsame Worker kosten %1</translation>
+    </message>
+    <message>
+        <source>a step takes %1 instead of %2</source>
+        <translation>ein Schritt dauert %1 statt %2</translation>
+    </message>
+    <message>
+        <source>only in the baseline, %1</source>
+        <translation>%1, jedoch nur bei der Baseline</translation>
+    </message>
+    <message>
+        <source>%1 per step</source>
+        <translation>%1 pro Schritt</translation>
+    </message>
+    <message>
+        <source>%1 per step instead of %2</source>
+        <translation>%1 pro Schritt statt %2</translation>
+    </message>
+    <message>
+        <source>A global batch of %1 instead of %2</source>
+        <translation>Ein globaler Batch von %1 statt %2</translation>
+    </message>
+    <message>
+        <source>%1 steps per epoch instead of %2</source>
+        <translation>%1 Schritte pro Epoche statt %2</translation>
+    </message>
+    <message>
+        <source>%1, although a single worker never waits</source>
+        <translation>%1, obwohl ein einzelner Worker nie wartet</translation>
+    </message>
+    <message>
+        <source>%1, at nearly the same time per step</source>
+        <translation>%1, bei fast gleicher Zeit pro Schritt</translation>
+    </message>
+    <message>
+        <source>%1, but %2</source>
+        <translation>%1, aber %2</translation>
+    </message>
+    <message>
+        <source>this changes what is learned, not the messages or their timing</source>
+        <translation>das ändert das Gelernte, nicht die Nachrichten oder ihre Zeiten</translation>
+    </message>
+    <message>
+        <source>all workers are equally fast, so there is nobody to skip</source>
+        <translation>alle Worker sind gleich schnell, also wird niemand ausgelassen</translation>
+    </message>
+    <message>
+        <source>this changes which late gradients count, not who waits</source>
+        <translation>das ändert, welche späten Gradienten zählen, nicht wer wartet</translation>
+    </message>
+    <message>
+        <source>late workers keep computing during the allreduce, which hides it</source>
+        <translation>späte Worker rechnen während des Allreduce weiter und verdecken es so</translation>
+    </message>
+    <message>
+        <source>in the baseline, more workers are late, and keep computing during the allreduce</source>
+        <translation>bei der Baseline sind mehr Worker spät und rechnen während des Allreduce weiter</translation>
+    </message>
+    <message>
+        <source>nobody waits, but the slowdown costs %1 of the gradients per second</source>
+        <translation>niemand wartet, aber die Verlangsamung kostet %1 der Gradienten pro Sekunde</translation>
+    </message>
+    <message>
+        <source>%1 instead of %2</source>
+        <translation>%1 statt %2</translation>
+    </message>
+    <message>
+        <source>the others wait for %1, which adds %2 to a step of %3</source>
+        <translation>die anderen warten auf %1, was einen Schritt von %3 um %2 verlängert</translation>
+    </message>
+    <message>
+        <source>a round waits for %1 workers instead of %2</source>
+        <translation>eine Runde wartet auf %1 Worker statt auf %2</translation>
+    </message>
+    <message>
+        <source>the others always wait for %1</source>
+        <translation>die anderen warten immer auf %1</translation>
+    </message>
+    <message>
+        <source>a round waits for a random worker, which is sometimes a slow one</source>
+        <translation>eine Runde wartet auf einen zufälligen Worker, der manchmal langsam ist</translation>
+    </message>
+    <message>
+        <source>nobody waits for %1</source>
+        <translation>niemand wartet auf %1</translation>
+    </message>
+    <message>
+        <source>a round waits for one random worker, and so only sometimes for %1</source>
+        <translation>eine Runde wartet auf einen zufälligen Worker, also nur manchmal auf %1</translation>
+    </message>
+    <message>
+        <source>a round waits for the first %1 workers, not for %2</source>
+        <translation>eine Runde wartet auf die ersten %1 Worker, nicht auf %2</translation>
+    </message>
+    <message>
+        <source>not every step waits for all workers, so delays partly even out</source>
+        <translation>nicht jeder Schritt wartet auf alle Worker, daher gleichen sich Verzögerungen teils aus</translation>
+    </message>
+    <message>
+        <source>each of a step&apos;s %1 hops has %2 of latency instead of %3</source>
+        <translation>jeder der %1 Hops eines Schritts hat %2 Latenz statt %3</translation>
+    </message>
+    <message>
+        <source>%1; computation stays at %2</source>
+        <translation>%1; das Rechnen bleibt bei %2</translation>
+    </message>
+    <message>
+        <source>gossip sends weights during the whole step, without waiting for the backward pass</source>
+        <translation>Gossip sendet Gewichte während des ganzen Schritts, ohne auf den Rückwärtspass zu warten</translation>
+    </message>
+    <message>
+        <source>the next forward pass needs the layer that is sent last, so it hides nothing more</source>
+        <translation>der nächste Vorwärtspass braucht die zuletzt gesendete Schicht und verdeckt daher nichts</translation>
+    </message>
+    <message>
+        <source>computation hides all %1 of communication per step</source>
+        <translation>das Rechnen verdeckt die ganzen %1 Kommunikation pro Schritt</translation>
+    </message>
+    <message>
+        <source>in the baseline, computation hides all %1 of communication per step</source>
+        <translation>bei der Baseline verdeckt das Rechnen die ganzen %1 Kommunikation pro Schritt</translation>
+    </message>
+    <message>
+        <source>computation hides %1 of the %2 of communication per step</source>
+        <translation>das Rechnen verdeckt %1 von %2 Kommunikation pro Schritt</translation>
+    </message>
+    <message>
+        <source>in the baseline, computation hides %1 of the %2 of communication per step</source>
+        <translation>bei der Baseline verdeckt das Rechnen %1 von %2 Kommunikation pro Schritt</translation>
+    </message>
+    <message>
+        <source>every step</source>
+        <translation>in jedem Schritt</translation>
+    </message>
+    <message>
+        <source>every %1 steps</source>
+        <translation>alle %1 Schritte</translation>
+    </message>
+    <message>
+        <source>workers communicate %1 instead of %2</source>
+        <translation>die Worker kommunizieren %1 statt %2</translation>
+    </message>
+    <message>
+        <source>workers take turns on the server&apos;s link, so their own links are the limit</source>
+        <translation>die Worker wechseln sich am Server ab, also begrenzen ihre eigenen Verbindungen</translation>
+    </message>
+    <message>
+        <source>nobody waits for %1, and workers take turns on the server&apos;s link</source>
+        <translation>niemand wartet auf %1, und die Worker wechseln sich am Server ab</translation>
+    </message>
+    <message>
+        <source>workers take turns, so the server sends to some while it receives from others</source>
+        <translation>die Worker wechseln sich ab, sodass der Server gleichzeitig sendet und empfängt</translation>
+    </message>
+    <message>
+        <source>all workers queue at the server at once, first to push and then to pull</source>
+        <translation>alle Worker stehen zugleich am Server an, erst zum Senden, dann zum Empfangen</translation>
+    </message>
+    <message>
+        <source>1 gradient</source>
+        <translation>1 Gradienten</translation>
+    </message>
+    <message>
+        <source>%1 gradients</source>
+        <translation>%1 Gradienten</translation>
+    </message>
+    <message>
+        <source>the server&apos;s link carries %1 per step</source>
+        <translation>der Server empfängt %1 pro Schritt</translation>
+    </message>
+    <message>
+        <source>a server&apos;s link carries %1 per step</source>
+        <translation>ein Server empfängt %1 pro Schritt</translation>
+    </message>
+    <message>
+        <source>%1, and a link of the baseline %2</source>
+        <translation>%1, ein Worker der Baseline %2</translation>
+    </message>
+    <message>
+        <source>each worker sends %1, whereas %2</source>
+        <translation>jeder Worker sendet %1; %2</translation>
+    </message>
+    <message>
+        <source>GPipe&apos;s forward passes never wait for a gradient to return, so %1</source>
+        <translation>Vorwärtspässe warten bei GPipe nie auf Gradienten: %1</translation>
+    </message>
+    <message>
+        <source>a worker sends %1 per step instead of %2</source>
+        <translation>ein Worker sendet %1 pro Schritt statt %2</translation>
+    </message>
+    <message>
+        <source>a worker sends %1 of activations per step instead of %2 of gradients</source>
+        <translation>ein Worker sendet %1 Aktivierungen pro Schritt statt %2 Gradienten</translation>
+    </message>
+    <message>
+        <source>a worker sends %1 of gradients per step instead of %2 of activations</source>
+        <translation>ein Worker sendet %1 Gradienten pro Schritt statt %2 Aktivierungen</translation>
+    </message>
+    <message>
+        <source>%1, in %2</source>
+        <translation>%1, in %2</translation>
+    </message>
+    <message>
+        <source>%1 hop instead of %2</source>
+        <translation>%1 Hop statt %2</translation>
+    </message>
+    <message>
+        <source>%1 hops instead of %2</source>
+        <translation>%1 Hops statt %2</translation>
+    </message>
+    <message>
+        <source>%1 leave each node per step instead of %2</source>
+        <translation>%1 verlassen pro Schritt jeden Knoten statt %2</translation>
+    </message>
+    <message>
+        <source>%1 leave each rack per step instead of %2</source>
+        <translation>%1 verlassen pro Schritt jedes Rack statt %2</translation>
+    </message>
+    <message>
+        <source>%1, but computation hides the difference</source>
+        <translation>%1, aber das Rechnen verdeckt den Unterschied</translation>
+    </message>
+    <message>
+        <source>%1, for the same bytes</source>
+        <translation>%1, bei gleich vielen Bytes</translation>
+    </message>
+    <message>
+        <source>%1, although %2</source>
+        <translation>%1, doch %2</translation>
     </message>
 </context>
 <context>
@@ -3511,6 +3886,14 @@
     <message>
         <source>Tensor, %1 ranks</source>
         <translation>Tensor, %1 Ränge</translation>
+    </message>
+    <message>
+        <source>Each collective is modelled as one message between neighbours, so GPUs can drift further apart in the timeline than real ones would.</source>
+        <translation>Jede kollektive Operation ist als eine Nachricht zwischen Nachbarn modelliert, daher können GPUs in der Zeitleiste weiter auseinanderlaufen als echte.</translation>
+    </message>
+    <message>
+        <source>Each network link delivers %1 Gbit/s: Ethernet and InfiniBand share one fitted efficiency.</source>
+        <translation>Jede Netzwerkverbindung liefert %1 Gbit/s: Für Ethernet und InfiniBand gilt dieselbe angepasste Effizienz.</translation>
     </message>
 </context>
 <context>
@@ -5749,6 +6132,14 @@
         <source>Both have the Run tab&apos;s settings.</source>
         <translation>Beide haben die Einstellungen des Tabs „Lauf“.</translation>
     </message>
+    <message>
+        <source>Tokens per second</source>
+        <translation>Tokens pro Sekunde</translation>
+    </message>
+    <message>
+        <source>%1 replicas</source>
+        <translation>%1 Replikate</translation>
+    </message>
 </context>
 <context>
     <name>LessonPageText</name>
@@ -7707,10 +8098,6 @@
         <translation>Der Link des Servers ist %3 der Zeit belegt, und die Kommunikation kostet %1 von %2.</translation>
     </message>
     <message>
-        <source>The split is uneven: %1 computes %2× as long as the median.</source>
-        <translation>Die Aufteilung ist ungleich: %1 rechnet %2× so lange wie der Median.</translation>
-    </message>
-    <message>
         <source>The straggler costs %1 of %2.</source>
         <translation>Der Straggler kostet %1 von %2.</translation>
     </message>
@@ -7909,6 +8296,34 @@
     <message>
         <source>The slow links of %2 cost %1.</source>
         <translation>Die langsamen Links von %2 kosten %1.</translation>
+    </message>
+    <message>
+        <source>A single worker only computes (%2).</source>
+        <translation>Ein einzelner Worker rechnet nur (%2).</translation>
+    </message>
+    <message>
+        <source>Communication costs %1 of %2, as each worker waits for its own upload and download.</source>
+        <translation>Die Kommunikation kostet %1 von %2, da jeder Worker auf seinen eigenen Upload und Download wartet.</translation>
+    </message>
+    <message>
+        <source>Nearly all of the %2 is computation.</source>
+        <translation>Die Zeit von %2 ist fast nur Rechenzeit.</translation>
+    </message>
+    <message>
+        <source>The slowest stage (%1) computes %2× as long as the median.</source>
+        <translation>Die langsamste Stufe (%1) rechnet %2× so lange wie der Median.</translation>
+    </message>
+    <message>
+        <source>The uneven split adds %1.</source>
+        <translation>Die ungleiche Aufteilung kostet zusätzlich %1.</translation>
+    </message>
+    <message>
+        <source>The uneven split costs %1 of %2.</source>
+        <translation>Die ungleiche Aufteilung kostet %1 von %2.</translation>
+    </message>
+    <message>
+        <source>Unequal compute times help here: late workers compute during the allreduce.</source>
+        <translation>Ungleiche Rechenzeiten helfen hier: Verspätete Worker rechnen während des Allreduce.</translation>
     </message>
 </context>
 <context>
@@ -14081,10 +14496,6 @@
         <translation>Ein kurzer Lauf kann für seine letzten Samples eine weitere Runde brauchen.</translation>
     </message>
     <message>
-        <source>pipeline bubble: stages wait while the pipeline fills and drains, and for the slowest stage</source>
-        <translation>Pipeline-Blase: Stufen warten, während sich die Pipeline füllt und leert, und auf die langsamste Stufe</translation>
-    </message>
-    <message>
         <source>the passes and the update, as a mean of the stages</source>
         <translation>die Durchläufe und das Update, gemittelt über die Stufen</translation>
     </message>
@@ -14741,6 +15152,14 @@ Kein einzelner Worker war Letzter.</translation>
         <source>A measured time is not compared with an emulated one.</source>
         <translation>Eine gemessene Zeit wird nicht mit einer emulierten verglichen.</translation>
     </message>
+    <message>
+        <source>%1× slower than %2</source>
+        <translation>%1× langsamer als %2</translation>
+    </message>
+    <message>
+        <source>Weights, gradients and optimizer state take %1, and activations %2.</source>
+        <translation>Gewichte, Gradienten und Optimiererzustand brauchen %1, Aktivierungen %2.</translation>
+    </message>
 </context>
 <context>
     <name>UnitText</name>
@@ -15346,6 +15765,25 @@ Kein einzelner Worker war Letzter.</translation>
     <message>
         <source>Timing is random, and these times are for one seed.</source>
         <translation>Die Zeiten sind zufällig und gelten hier für einen Seed.</translation>
+    </message>
+</context>
+<context>
+    <name>WinHint</name>
+    <message>
+        <source>%1 between racks</source>
+        <translation>%1 zwischen Racks</translation>
+    </message>
+    <message>
+        <source>%1 with %2</source>
+        <translation>%1 mit %2</translation>
+    </message>
+    <message>
+        <source>%1 layers</source>
+        <translation>%1 Schichten</translation>
+    </message>
+    <message>
+        <source>Try %1.</source>
+        <translation>%1 ausprobieren.</translation>
     </message>
 </context>
 <context>

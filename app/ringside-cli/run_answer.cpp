@@ -95,7 +95,7 @@ std::optional<AnswerFacts> factsWithBaseline(const RunResult& result, const Scen
     const ComparedSetup setup = setupOfChoice(before, result.scenario);
     if (!haveSameSettings(setup.scenario, result.scenario))
         return std::nullopt;
-    AnswerFacts facts = simulatedFacts(setup);
+    AnswerFacts facts = simulatedFacts(setup, false);
     if (facts.own.isApproximate)
         facts.own = run.own;
     if (!isSameTime(facts.own.value.value_or(0), *run.own.value))

@@ -71,7 +71,7 @@ public:
                  &DifferenceWriter::stragglers, &DifferenceWriter::communication})
             if (const QString clause = (this->*rule)(); !clause.isEmpty())
                 return capital(clause) + u'.';
-        return capital(mainPart()) + u'.';
+        return capital(largestParts()) + u'.';
     }
 
 private:
@@ -90,9 +90,26 @@ private:
                                   : tr("the slowest worker");
     }
 
-    QString mainPart() const {
-        const StepPart part = isTie() ? StepPart::Communication : m_main;
-        const double own = m_own.part(part), other = m_other.part(part);
+    /// Stragglers that save time do so by hiding communication.
+    static double costOf(const StepProfile& side, StepPart part) {
+        const double hidden
+            = part == StepPart::Communication ? std::min(0.0, side.part(StepPart::Stragglers)) : 0;
+        return std::max(0.0, side.part(part) + hidden);
+    }
+
+    QString mainPart() const { return partText(isTie() ? StepPart::Communication : m_main); }
+
+    /// With the second part if the first explains less than two thirds.
+    QString largestParts() const {
+        for (std::size_t index = 0; index < m_own.parts.size() && !isTie(); ++index)
+            if (const auto part = static_cast<StepPart>(index);
+                part != m_main && change(m_main) / longer() < 0.67 && change(part) / longer() > 0.3)
+                return tr("%1, and %2").arg(mainPart(), partText(part));
+        return mainPart();
+    }
+
+    QString partText(StepPart part) const {
+        const double own = costOf(m_own, part), other = costOf(m_other, part);
         if (isTie() && std::max(own, other) < 0.02 * m_own.seconds
             && m_own.part(StepPart::TensorAllreduces) == 0)
             return tr("communication adds under 2 % to a step in both");
@@ -123,6 +140,8 @@ private:
                       countText(globalBatch(m_other.scenario)))
             : tr("%1 steps per epoch instead of %2")
                   .arg(threeDigits(m_own.stepsPerEpoch), threeDigits(m_other.stepsPerEpoch));
+        if (m_own.scenario.cluster.workers == 1 && m_own.serverGradients == 0 && !hasFewer)
+            return tr("%1, although a single worker never waits").arg(count);
         if (isWithin(0.01))
             return tr("%1, at nearly the same time per step").arg(count);
         const QString link = m_main == StepPart::Communication ? serverLink() : QString();
@@ -159,7 +178,8 @@ private:
         if (own.cluster == other.cluster)
             return whoIsAwaited();
         const double cost = m_own.part(m_main), otherCost = m_other.part(m_main);
-        if (isEager(m_settings.kind) && std::min(cost, otherCost) < -0.01 * m_own.seconds)
+        if (isEager(m_settings.kind) && std::min(cost, otherCost) < -0.01 * m_own.seconds
+            && cost + otherCost < 0)
             return cost < otherCost
                 ? tr("late workers keep computing during the allreduce, which hides it")
                 : tr("in the baseline, more workers are late, and keep computing during the "
@@ -167,10 +187,11 @@ private:
         if (own.cluster.stragglers == other.cluster.stragglers || !hasSlowWorkers(own))
             return {};
         if (waitsForNone(own))
-            return longer() > 0
-                ? tr("nobody waits for %1, but fewer gradients are computed per second")
-                      .arg(slowest(own))
-                : tr("nobody waits in either, but more gradients are computed per second");
+            return tr("nobody waits, but the slowdown costs %1 of the gradients per second")
+                .arg(otherCost > 0 ? tr("%1 instead of %2")
+                                         .arg(shareText(std::max(0.0, cost) / m_own.seconds),
+                                             shareText(otherCost / m_other.seconds))
+                                   : shareText(std::max(0.0, cost) / m_own.seconds));
         return waitsForAll(own) && !hasSlowWorkers(other)
             ? tr("the others wait for %1, which adds %2 to a step of %3")
                   .arg(slowest(own), durationText(cost), durationText(m_own.seconds - cost))
@@ -243,6 +264,13 @@ private:
     }
 
     QString overlap() const {
+        if (const ArchitectureSettings& faster = longer() < 0 ? m_settings : m_otherSettings;
+            hasOtherKind() && !isTie() && familyOf(faster.kind) == Family::Gossip
+            && faster.overlap != Overlap::None)
+            return tr("gossip sends weights during the whole step, without waiting for the "
+                      "backward pass");
+        if (m_settings.overlap != m_otherSettings.overlap && hasOtherKind())
+            return mainPart();
         if (m_settings.overlap == m_otherSettings.overlap || hasOtherKind()
             || m_own.sentBytes != m_other.sentBytes)
             return {};
@@ -255,6 +283,11 @@ private:
         if (hidden <= 0 || isWithin(1e-4)
             || hidden > (isOn ? m_other : m_own).part(StepPart::Communication) * 1.001)
             return {};
+        if ((isOn ? m_own : m_other).part(StepPart::Communication) < 0.01 * hidden)
+            return (isOn
+                    ? tr("computation hides all %1 of communication per step")
+                    : tr("in the baseline, computation hides all %1 of communication per step"))
+                .arg(durationText(hidden));
         return (isOn
                 ? tr("computation hides %1 of the %2 of communication per step")
                 : tr("in the baseline, computation hides %1 of the %2 of communication per step"))
@@ -281,6 +314,9 @@ private:
         if (own == other || m_own.serverGradients != m_other.serverGradients
             || own == (longer() > 0) || isTie())
             return {};
+        if (own && waitsForNone(m_own.scenario) && change(StepPart::Stragglers) / longer() > 0.2)
+            return tr("nobody waits for %1, and workers take turns on the server's link")
+                .arg(slowest(m_own.scenario));
         return own
             ? tr("workers take turns, so the server sends to some while it receives from others")
             : tr("all workers queue at the server at once, first to push and then to pull");
@@ -298,25 +334,49 @@ private:
         };
         if (isTie() || !agrees(own, other))
             return {};
+        // An asynchronous server's link matters only if it is nearly saturated.
+        if (const StepProfile& loaded = own > other ? m_own : m_other;
+            updatesOnArrival(loaded.scenario.architecture.kind)
+            && 8 * loaded.serverGradients * loaded.sentBytes
+                < 0.8 * loaded.seconds * loaded.scenario.cluster.bandwidthBitsPerS)
+            return mainPart();
         if (own > 0 && other > 0)
             return tr("%1 instead of %2").arg(link(m_own), threeDigits(other));
         const StepProfile &central = own > 0 ? m_own : m_other, &peers = own > 0 ? m_other : m_own;
         const double sent = peers.sentBytes / central.sentBytes;
         if (splitsModel(peers.scenario.architecture.kind) || sent >= central.serverGradients)
             return {};
-        return own > 0 ? tr("%1, against %2 per worker").arg(link(central), threeDigits(sent))
-                       : tr("each worker sends %1, whereas %2").arg(gradients(sent), link(central));
+        return own > 0
+            ? tr("%1, and a link of the baseline %2").arg(link(central), threeDigits(sent))
+            : tr("each worker sends %1, whereas %2").arg(gradients(sent), link(central));
     }
 
     QString split() const {
         const bool own = splitsModel(m_settings.kind), other = splitsModel(m_otherSettings.kind);
+        if (own && !hasOtherKind() && !isTie() && m_settings.schedule != m_otherSettings.schedule
+            && (longer() < 0 ? m_settings : m_otherSettings).schedule == PipelineSchedule::GPipe
+            && m_own.sentBytes == m_other.sentBytes)
+            return tr("GPipe's forward passes never wait for a gradient to return, so %1")
+                .arg(mainPart());
+        if (own && !hasOtherKind() && !isTie() && agrees(m_own.sentBytes, m_other.sentBytes))
+            return tr("a worker sends %1 per step instead of %2")
+                .arg(bytesText(m_own.sentBytes), bytesText(m_other.sentBytes));
         if (own == other || replicaCount((own ? m_own : m_other).scenario) > 1
             || !agrees(m_own.sentBytes, m_other.sentBytes)
             || supports(m_own.scenario, Capability::GpuCosts))
             return {};
-        return (own ? tr("a worker sends %1 of activations per step instead of %2 of gradients")
-                    : tr("a worker sends %1 of gradients per step instead of %2 of activations"))
-            .arg(bytesText(m_own.sentBytes), bytesText(m_other.sentBytes));
+        const QString bytes
+            = (own ? tr("a worker sends %1 of activations per step instead of %2 of gradients")
+                   : tr("a worker sends %1 of gradients per step instead of %2 of activations"))
+                  .arg(bytesText(m_own.sentBytes), bytesText(m_other.sentBytes));
+        return m_own.hops > 0 && m_other.hops > 0 && agrees(m_own.hops, m_other.hops)
+            ? tr("%1, in %2").arg(bytes, hopsText())
+            : bytes;
+    }
+
+    QString hopsText() const {
+        return (m_own.hops == 1 ? tr("%1 hop instead of %2") : tr("%1 hops instead of %2"))
+            .arg(threeDigits(m_own.hops), threeDigits(m_other.hops));
     }
 
     QString hopsAndBytes() const {
@@ -335,15 +395,15 @@ private:
                 ? tr("%1 leave each node per step instead of %2")
                 : tr("%1 leave each rack per step instead of %2"))
                                   .arg(bytesText(own), bytesText(other));
-        const QString hops
-            = (m_own.hops == 1 ? tr("%1 hop instead of %2") : tr("%1 hops instead of %2"))
-                  .arg(threeDigits(m_own.hops), threeDigits(m_other.hops));
+        const QString hops = hopsText();
+        const double latency = std::abs(m_own.hops - m_other.hops)
+            * (networkSpeed(m_own.scenario.cluster).latencyS + m_own.scenario.cluster.jitterS);
         const bool bytesAgree = hasBytes && agrees(own, other),
                    hopsAgree = hasHops && agrees(m_own.hops, m_other.hops);
         if (hasBytes && isTie() && m_settings.overlap != Overlap::None
             && m_otherSettings.overlap != Overlap::None)
             return tr("%1, but computation hides the difference").arg(bytes);
-        if (!bytesAgree && !hopsAgree)
+        if (!bytesAgree && !(hopsAgree && latency > 0.3 * std::abs(longer())))
             return {};
         if (!hasBytes || !hasHops)
             return hasBytes                 ? bytes

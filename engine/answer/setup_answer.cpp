@@ -195,6 +195,10 @@ SetupAnswer outOfMemory(SetupAnswer answer, const QString& subject, const Memory
               .arg(gibibyteText(excess.neededBytes), gibibyteText(excess.capacityBytes));
     if (excess.onlyModelState)
         answer.cause = HeadlineText::tr("That is without activations.");
+    else if (const MemoryFootprint peak = peakWorkerMemory(answer.own.scenario); peak.total() > 0)
+        answer.cause = HeadlineText::tr(
+            "Weights, gradients and optimizer state take %1, and activations %2.")
+                           .arg(gibibyteText(peak.modelState()), gibibyteText(peak.activations));
     if (answer.baseline)
         answer.cause += u' '
             + (answer.baseline->fits ? HeadlineText::tr("The baseline fits.")
@@ -327,6 +331,7 @@ QString causeText(
     if (verdict.unit == RunVerdict::Unit::PerFullEpoch) // as every epoch in a headline is
         verdict.unit = RunVerdict::Unit::PerEpoch;
     verdict.omitsMainCost = !difference.isEmpty();
+    verdict.gainsFromLateWorkers = verdict.gainsFromLateWorkers && difference.isEmpty();
     const QString words = verdictWords(verdict);
     return (
         verdict.guessingAccuracy ? QStringList{words, difference} : QStringList{difference, words})

@@ -3,6 +3,7 @@
 
 #include "engine/scenario/architectures.h"
 #include "engine/scenario/cluster/stragglers.h"
+#include "engine/scenario/workload.h"
 
 #include <algorithm>
 #include <cmath>
@@ -51,7 +52,7 @@ StepProfile::StepProfile(const ModelInput& input, const AnswerEstimator& estimat
     parts.back() = seconds - known.stepSeconds;
     sentBytes = known.formula.bytesPerStepWorker;
     const ArchitectureKind kind = executedKind(scenario);
-    if (!splitsModel(kind))
+    if (!hasFeature(kind, HasStages) && !supports(scenario, Capability::GpuCosts))
         hops = hopsInARow(even);
     if (hasServers(kind))
         serverGradients = 1.0 * scenario.cluster.workers / serverCount(scenario);

@@ -160,11 +160,6 @@ std::optional<double> timeRatio(const ComparedSetup& setup, const AnswerEstimato
     return times[0] / times[1];
 }
 
-bool savesMemory(const Scenario& own, const Scenario& baseline) {
-    return supports(own, Capability::Memory)
-        && peakWorkerMemory(own).total() <= winningRatio * peakWorkerMemory(baseline).total();
-}
-
 } // namespace
 
 WinHint winHint(const ComparedSetup& setup, const AnswerEstimator& estimate) {
@@ -175,8 +170,6 @@ WinHint winHint(const ComparedSetup& setup, const AnswerEstimator& estimate) {
     if (!advantage || timeRatio(setup, estimate).value_or(0) <= winningRatio)
         return {};
     WinHint hint{QCoreApplication::translate("Catalog", std::string(advantage->text).c_str())};
-    if (savesMemory(setup.scenario, baseline.scenario))
-        return hint;
     for (const Choice& change : changesToward(advantage->condition, setup.scenario)) {
         ComparedSetup changed(afterChange(setup.request, change),
             {.chosen = afterChange(baseline.request, change),

@@ -5,12 +5,11 @@
 
 namespace ringside {
 
-/// A technique wins with at most this fraction of its baseline's time or memory.
+/// A technique wins with at most this fraction of its baseline's time.
 inline constexpr double winningRatio = 0.9;
 
 /// Empty unless the setup differs from its baseline by a technique that is not faster here: an
-/// architecture against its reference, overlap, or an option of eager-SGD. A technique that saves
-/// memory here gets no offer.
+/// architecture against its reference, overlap, or an option of eager-SGD.
 WinHint winHint(const ComparedSetup&, const AnswerEstimator&);
 
 } // namespace ringside

@@ -147,6 +147,19 @@ class OneSetup : public QObject {
     }
 
 private slots:
+    void anOfferIsOneChoiceOnBothTabs() {
+        choose("Recursive doubling");
+        const ComparedSetup before = edits().current();
+        for (const Tab tab : {Tab::WhatIf, Tab::Run}) {
+            select(tab);
+            QTRY_VERIFY((click("Try 5 ms with 8 workers."), scenario().cluster.workers == 8));
+            QCOMPARE(scenario().cluster.latencyS, 5e-3);
+            QTRY_VERIFY(find<StatusStrip>().sentence().contains("as fast as Ring"));
+            trigger("undo");
+            QVERIFY(edits().current() == before);
+        }
+    }
+
     void init() {
         m_folder = std::make_unique<QTemporaryDir>();
         openWindow();
