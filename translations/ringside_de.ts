@@ -1112,7 +1112,7 @@
     </message>
     <message>
         <source>Used so that a straggler&apos;s work is not lost.</source>
-        <translation>So geht die Arbeit eines Nachzüglers nicht verloren.</translation>
+        <translation>So geht die Arbeit eines Stragglers nicht verloren.</translation>
     </message>
     <message>
         <source>Used to limit staleness when workers are slow.</source>
@@ -2285,7 +2285,7 @@
     </message>
     <message>
         <source>the pipeline bubble adds %1</source>
-        <translation>die Pipeline-Bubble kostet %1</translation>
+        <translation>die Pipeline-Blase kostet %1</translation>
     </message>
     <message>
         <source>the uneven split adds %1</source>
@@ -2313,7 +2313,7 @@
     </message>
     <message>
         <source>only in the baseline, %1</source>
-        <translation>%1, jedoch nur bei der Baseline</translation>
+        <translation>%1, jedoch nur bei der Vergleichsbasis</translation>
     </message>
     <message>
         <source>%1 per step</source>
@@ -2361,7 +2361,7 @@
     </message>
     <message>
         <source>in the baseline, more workers are late, and keep computing during the allreduce</source>
-        <translation>bei der Baseline sind mehr Worker spät und rechnen während des Allreduce weiter</translation>
+        <translation>bei der Vergleichsbasis sind mehr Worker spät und rechnen während des Allreduce weiter</translation>
     </message>
     <message>
         <source>nobody waits, but the slowdown costs %1 of the gradients per second</source>
@@ -2413,11 +2413,11 @@
     </message>
     <message>
         <source>gossip sends weights during the whole step, without waiting for the backward pass</source>
-        <translation>Gossip sendet Gewichte während des ganzen Schritts, ohne auf den Rückwärtspass zu warten</translation>
+        <translation>Gossip sendet Gewichte während des ganzen Schritts, ohne auf den Backward-Pass zu warten</translation>
     </message>
     <message>
         <source>the next forward pass needs the layer that is sent last, so it hides nothing more</source>
-        <translation>der nächste Vorwärtspass braucht die zuletzt gesendete Schicht und verdeckt daher nichts</translation>
+        <translation>der nächste Forward-Pass braucht die zuletzt gesendete Schicht und verdeckt daher nichts</translation>
     </message>
     <message>
         <source>computation hides all %1 of communication per step</source>
@@ -2425,7 +2425,7 @@
     </message>
     <message>
         <source>in the baseline, computation hides all %1 of communication per step</source>
-        <translation>bei der Baseline verdeckt das Rechnen die ganzen %1 Kommunikation pro Schritt</translation>
+        <translation>bei der Vergleichsbasis verdeckt das Rechnen die ganzen %1 Kommunikation pro Schritt</translation>
     </message>
     <message>
         <source>computation hides %1 of the %2 of communication per step</source>
@@ -2433,7 +2433,7 @@
     </message>
     <message>
         <source>in the baseline, computation hides %1 of the %2 of communication per step</source>
-        <translation>bei der Baseline verdeckt das Rechnen %1 von %2 Kommunikation pro Schritt</translation>
+        <translation>bei der Vergleichsbasis verdeckt das Rechnen %1 von %2 Kommunikation pro Schritt</translation>
     </message>
     <message>
         <source>every step</source>
@@ -2481,7 +2481,7 @@
     </message>
     <message>
         <source>%1, and a link of the baseline %2</source>
-        <translation>%1, ein Worker der Baseline %2</translation>
+        <translation>%1, ein Worker der Vergleichsbasis %2</translation>
     </message>
     <message>
         <source>each worker sends %1, whereas %2</source>
@@ -2489,7 +2489,7 @@
     </message>
     <message>
         <source>GPipe&apos;s forward passes never wait for a gradient to return, so %1</source>
-        <translation>Vorwärtspässe warten bei GPipe nie auf Gradienten: %1</translation>
+        <translation>Forward-Passes warten bei GPipe nie auf Gradienten: %1</translation>
     </message>
     <message>
         <source>a worker sends %1 per step instead of %2</source>

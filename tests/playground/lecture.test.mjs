@@ -221,3 +221,13 @@ test('no list cuts off its entry at 1280 pixels', async () => {
   }).map(list => list.id));
   assert.deepEqual(cut, []);
 });
+
+test('a technique that does not win offers a setup in which it does', async () => {
+  tab = await Tab.open(browser, '', laptop);
+  await tab.waitForText('#headline', '1.35 s per epoch');
+  await pick('#control-architecture', 'Recursive');
+  await tab.waitForText('#summary', 'Try 5 ms with 8 workers.');
+  await tab.page.click('#offer');
+  await tab.waitForText('#headline', '1.19 s per epoch: 2.0× as fast as Ring');
+  await tab.waitForText('#summary', '3 hops instead of 14');
+});

@@ -195,7 +195,8 @@ private slots:
     void laterSentencesAreInWhy() {
         Headline headline;
         const QString cause = "It costs 1.5 s. Its link is busy. Some are stale.";
-        headline.setAnswer({.lead = "2 s per epoch", .cause = cause}, false, true);
+        headline.setAnswer(
+            {.lead = "2 s per epoch", .cause = cause, .details = "Some are stale."}, false, true);
         QCOMPARE(headline.omitted(), "Some are stale.");
         QVERIFY(headline.text().endsWith(cause) && !paintedText(&headline).contains("stale"));
     }
