@@ -51,23 +51,23 @@ for (const screen of [laptop, phone]) test(`the class tutorial answers its five 
     await tab.waitForText('#headline', headline);
     await tab.waitForText('#summary', verdict);
     await tab.page.waitForSelector('#curve svg');
-    assert.deepEqual(await outOfView('#settings', '#headline', ...(verdict ? ['#summary'] : [])), []);
+    assert.deepEqual(await outOfView('#settings', '#headline', '#summary'), []);
     if (screen === laptop) assert.deepEqual(await outOfView('.stage', '#play', '#waiting', '#curve', '#tried-rows [aria-pressed=true]'), []);
     assert.equal(await tab.page.evaluate(() => scrollY), 0);
   };
   await pick('#control-architecture', 'Param');
   await tab.waitForText('#headline', '2.66 s');
   await drag('#control-workers', 7);
-  await answered('2.15 s per epoch: 1.2× as fast as with 4 workers (2.66 s)', 'busy 79 %');
+  await answered('2.15 s per epoch: 1.2× as fast as with 4 workers (2.66 s)', 'carries 8 gradients');
   await tab.waitForText('#said', '2.15 s');
   assert.match(await label('#waiting'), /W7 waits 72 %\. S0 link busy 79 %\.$/);
   await pick('#control-architecture', 'Ring');
-  await answered('721 ms per epoch: 3.0× as fast', 'Communication');
+  await answered('721 ms per epoch: 3.0× as fast', 'sends 1.75 gradients');
   await tab.page.click('#show-why');
   await tab.waitForText('#calculation', '25 steps × (20 ms compute + 14 hops');
   await tab.page.click('#show-why');
   await pick('#control-stragglers', 'one straggler × 4');
-  await answered('2.21 s per epoch: 3.1× as long as with no stragglers', ''); // a cause would repeat it
+  await answered('2.21 s per epoch: 3.1× as long as with no stragglers', 'wait for W3');
   await pick('#control-architecture', 'Eager');
   await answered('784 ms per epoch: 2.8× as fast as Ring (2.21 s)', 'are skipped');
   assert.equal((await triedRows()).length, 6);
