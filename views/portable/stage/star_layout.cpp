@@ -50,7 +50,8 @@ void placeServers(StageLayout& layout, int count, CardPlace server, double junct
 bool placeArc(StageLayout& layout, int servers) {
     const StarAxes axes{layout.body, runsDown(layout)};
     const double frame = layout.frameScale;
-    const QSizeF space = axes.turned(layout.body.size() - QSizeF(8, 20) * frame);
+    const QSizeF space
+        = axes.turned(QSizeF(layout.body.width() - 8 * frame, layout.body.height() - 20 * frame));
     const QSizeF size = cardSize(CardStyle::Round, layout.scale);
     const double d = size.width();
     const double radius = (std::min(space.height(), 0.72 * space.width()) - d) / 2;
