@@ -86,7 +86,10 @@ bool isRunOf(const Scenario& run, const Scenario& chosen, const Measurements& me
 /// If only the baseline is new, the results on screen get it.
 void TriedLog::setSetup(const ComparedSetup& setup) {
     constexpr std::size_t maxChoices = 100; // a slider makes many
-    const SetupPointer latest = m_choices.back(), next = std::make_shared<ComparedSetup>(setup);
+    SetupPointer latest = m_choices.back();
+    const SetupPointer next = std::make_shared<ComparedSetup>(setup);
+    if (!m_phaseSetups.empty() && !haveSameSettings(latest->scenario, setup.scenario))
+        latest = m_phaseSetups.rbegin()->second.second; // a choice can return to a stopped run
     if (haveSameSettings(latest->scenario, setup.scenario)) {
         for (auto& [index, phase] : m_phaseSetups)
             phase.second = phase.second == latest ? next : phase.second;

@@ -147,6 +147,18 @@ class OneSetup : public QObject {
     }
 
 private slots:
+    void returningToAStoppedRunKeepsTheOffer() {
+        select(Tab::Run);
+        choose("Recursive doubling");
+        session().start();
+        QTRY_VERIFY(!session().store().rounds().empty());
+        session().stop();
+        QTRY_COMPARE(session().state(), SessionState::Idle);
+        choose("Double binary tree");
+        choose("Recursive doubling");
+        QTRY_VERIFY(find<StatusStrip>().sentence().contains("Try 5 ms"));
+    }
+
     void anOfferIsOneChoiceOnBothTabs() {
         choose("Recursive doubling");
         const ComparedSetup before = edits().current();
