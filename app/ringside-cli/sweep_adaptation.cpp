@@ -55,6 +55,11 @@ void reportSweepAdaptation(const SweepPlan& plan, const PathSet& assigned) {
             say(plan.adapts ? "adjusted for " + name + ": " + others + '.'
                             : "warning: the scenario is not adapted to " + name
                         + ", unlike with --architecture. Add --adapt to adjust " + others + '.');
+        if (plan.adapts && (paths.contains("model.layers") || paths.contains("cluster.racks")))
+            say("warning: " + name
+                + " gets other layers or racks, so its rows are not comparable with those that "
+                  "keep theirs. For a fair baseline, use simulate --architecture "
+                + name + '.');
         if (plan.adapts && !overridden.empty())
             say("warning: --adapt overrides --set " + overridden + " for " + name
                 + ". To keep a value, give it with --vary.");
