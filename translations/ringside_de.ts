@@ -15775,7 +15775,7 @@ Kein einzelner Worker war Letzter.</translation>
     </message>
     <message>
         <source>%1 with %2</source>
-        <translation>%1 mit %2</translation>
+        <translation>%1 und %2</translation>
     </message>
     <message>
         <source>%1 layers</source>
@@ -15783,7 +15783,7 @@ Kein einzelner Worker war Letzter.</translation>
     </message>
     <message>
         <source>Try %1.</source>
-        <translation>%1 ausprobieren.</translation>
+        <translation>Ausprobieren: %1.</translation>
     </message>
 </context>
 <context>

@@ -5,6 +5,7 @@
 #include "engine/scenario/architectures.h"
 #include "engine/scenario/cluster/stragglers.h"
 #include "engine/scenario/presets/cluster_links.h"
+#include "engine/scenario/presets/workload_presets.h"
 #include "engine/scenario/transformer/transformer_memory.h"
 #include "engine/scenario/workload.h"
 #include "engine/words/catalog_words.h"
@@ -67,10 +68,13 @@ public:
     QString sentence() const {
         if (globalBatch(m_own.scenario) != globalBatch(m_other.scenario))
             return steps() + u'.';
-        for (const auto rule : {&DifferenceWriter::learning, &DifferenceWriter::lateGradients,
+        for (const auto rule : {&DifferenceWriter::learning, &DifferenceWriter::computeTime,
+                 &DifferenceWriter::hiddenDelay, &DifferenceWriter::lateGradients,
                  &DifferenceWriter::stragglers, &DifferenceWriter::communication})
             if (const QString clause = (this->*rule)(); !clause.isEmpty())
-                return capital(clause) + u'.';
+                return capital(
+                           bothLackOverlap() ? tr("%1 (both without overlap)").arg(clause) : clause)
+                    + u'.';
         return capital(largestParts()) + u'.';
     }
 
@@ -78,11 +82,21 @@ private:
     double longer() const { return m_own.seconds - m_other.seconds; }
     bool isWithin(double share) const { return std::abs(longer()) < share * m_other.seconds; }
     bool isTie() const { return isWithin(0.005); }
-    double change(StepPart part) const { return m_own.part(part) - m_other.part(part); }
+    double change(StepPart part) const {
+        return hasOtherKind() ? costOf(m_own, part) - costOf(m_other, part)
+                              : m_own.part(part) - m_other.part(part);
+    }
     bool agrees(double own, double other) const {
         return differNotably(own, other) && (own - other) * longer() > 0;
     }
     bool hasOtherKind() const { return m_settings.kind != m_otherSettings.kind; }
+
+    /// Real models overlap by default, but a baseline does not if the technique cannot.
+    bool bothLackOverlap() const {
+        return workloadPresetOf(m_own.scenario) && !supports(m_own.scenario, Capability::GpuCosts)
+            && (hasOtherKind() || m_settings.zeroStage != m_otherSettings.zeroStage)
+            && m_settings.overlap == Overlap::None && m_otherSettings.overlap == Overlap::None;
+    }
 
     static QString slowest(const Scenario& scenario) {
         const std::vector<Rank> slower = slowerWorkers(scenario);
@@ -101,22 +115,32 @@ private:
 
     /// With the second part if the first explains less than two thirds.
     QString largestParts() const {
+        const ClusterSettings& cluster = m_own.scenario.cluster;
+        if (m_main == StepPart::TensorAllreduces && longer() > 0
+            && !hasFeature(m_settings.kind, HasStages)
+            && cluster.workers / replicaCount(m_own.scenario)
+                > cluster.gpusPerNode.value_or(cluster.workers))
+            return tr("%1, because they cross the network between nodes").arg(mainPart());
         for (std::size_t index = 0; index < m_own.parts.size() && !isTie(); ++index)
-            if (const auto part = static_cast<StepPart>(index);
-                part != m_main && change(m_main) / longer() < 0.67 && change(part) / longer() > 0.3)
+            if (const auto part = static_cast<StepPart>(index); part != m_main
+                && part != StepPart::Communication && change(m_main) / longer() < 0.67
+                && change(part) / longer() > 0.3)
                 return tr("%1, and %2").arg(mainPart(), partText(part));
         return mainPart();
     }
 
     QString partText(StepPart part) const {
-        const double own = costOf(m_own, part), other = costOf(m_other, part);
-        if (isTie() && std::max(own, other) < 0.02 * m_own.seconds
-            && m_own.part(StepPart::TensorAllreduces) == 0)
+        const auto shown = [part](const StepProfile& side) {
+            return costOf(side, part)
+                + (part == StepPart::Communication ? side.part(StepPart::TensorAllreduces) : 0);
+        };
+        const double own = shown(m_own), other = shown(m_other);
+        if (isTie() && std::max(own, other) < 0.02 * m_own.seconds)
             return tr("communication adds under 2 % to a step in both");
         if (isTie())
             return tr("a step takes %1 in both").arg(durationText(m_own.seconds));
         const QStringList subjects{tr("computation takes %1"), tr("recomputation adds %1"),
-            tr("the pipeline bubble adds %1"), tr("the uneven split adds %1"),
+            tr("the pipeline bubble adds %1"), tr("waiting for the largest stage adds %1"),
             tr("server updates add %1"), tr("tensor allreduces add %1"),
             tr("communication adds %1"), tr("slow workers add %1")};
         const QString subject = subjects.value(static_cast<qsizetype>(part));
@@ -125,8 +149,8 @@ private:
             return tr("a step takes %1 instead of %2")
                 .arg(durationText(m_own.seconds), durationText(m_other.seconds));
         if (own < negligible)
-            return tr("only in the baseline, %1")
-                .arg(subject.arg(tr("%1 per step").arg(durationText(other))));
+            return subject.arg(
+                tr("%1 per step instead of %2").arg(tr("almost nothing"), durationText(other)));
         return subject.arg(other < negligible
                 ? tr("%1 per step").arg(durationText(own))
                 : tr("%1 per step instead of %2").arg(durationText(own), durationText(other)));
@@ -138,10 +162,15 @@ private:
             ? tr("A global batch of %1 instead of %2")
                   .arg(countText(globalBatch(m_own.scenario)),
                       countText(globalBatch(m_other.scenario)))
-            : tr("%1 steps per epoch instead of %2")
+            : (m_own.stepsPerEpoch == 1 ? tr("%1 step per epoch instead of %2")
+                                        : tr("%1 steps per epoch instead of %2"))
                   .arg(threeDigits(m_own.stepsPerEpoch), threeDigits(m_other.stepsPerEpoch));
         if (m_own.scenario.cluster.workers == 1 && m_own.serverGradients == 0 && !hasFewer)
             return tr("%1, although a single worker never waits").arg(count);
+        if (m_own.scenario.cluster.workers == m_other.scenario.cluster.workers
+            && m_own.part(StepPart::Communication) > 0 && !splitsModel(m_settings.kind))
+            return tr("%1, with %2 of communication per step")
+                .arg(count, durationText(m_own.part(StepPart::Communication)));
         if (isWithin(0.01))
             return tr("%1, at nearly the same time per step").arg(count);
         const QString link = m_main == StepPart::Communication ? serverLink() : QString();
@@ -152,6 +181,34 @@ private:
     QString learning() const {
         return isTie() && differOnlyInLearning(m_own.scenario, m_other.scenario)
             ? tr("this changes what is learned, not the messages or their timing")
+            : QString();
+    }
+
+    QString computeTime() const {
+        Scenario changed = m_other.scenario;
+        changed.cluster.compute = m_own.scenario.cluster.compute;
+        if (!haveSameSettings(changed, m_own.scenario)
+            || !agrees(m_own.part(StepPart::Compute), m_other.part(StepPart::Compute)))
+            return {};
+        const auto share = [](const StepProfile& side) {
+            return shareText(costOf(side, StepPart::Communication) / side.seconds);
+        };
+        return tr("the messages are the same, so communication takes %1 of a step instead of %2")
+            .arg(share(m_own), share(m_other));
+    }
+
+    QString hiddenDelay() const {
+        const Scenario &own = m_own.scenario, &other = m_other.scenario;
+        if (hasServers(m_settings.kind) && m_settings == m_otherSettings && waitsForAll(own)
+            && hasSlowWorkers(own) && haveSameSettings(withoutStragglers(own), other)
+            && (isTie() || longer() < 0))
+            return tr(
+                "late workers compute while the others queue at the server, which hides the delay");
+        const bool hasGossip = familyOf(m_settings.kind) == Family::Gossip
+            || familyOf(m_otherSettings.kind) == Family::Gossip;
+        return hasGossip && hasOtherKind() && isTie() && slowerWorkers(own).size() == 1
+                && waitsForAll(own) && waitsForAll(other)
+            ? tr("with gossip too, the wait for %1 spreads to all workers").arg(slowest(own))
             : QString();
     }
 
@@ -178,12 +235,15 @@ private:
         if (own.cluster == other.cluster)
             return whoIsAwaited();
         const double cost = m_own.part(m_main), otherCost = m_other.part(m_main);
+        if (waitsForNone(own) && longer() > 0 && otherCost < 0
+            && (cost < -0.01 * m_own.seconds || cost > -otherCost / 2)
+            && own.cluster.stragglers != other.cluster.stragglers)
+            return tr("nobody waits, but slow workers finish fewer gradients");
         if (isEager(m_settings.kind) && std::min(cost, otherCost) < -0.01 * m_own.seconds
             && cost + otherCost < 0)
             return cost < otherCost
                 ? tr("late workers keep computing during the allreduce, which hides it")
-                : tr("in the baseline, more workers are late, and keep computing during the "
-                     "allreduce");
+                : tr("in the baseline, more workers compute during the allreduce, which hides it");
         if (own.cluster.stragglers == other.cluster.stragglers || !hasSlowWorkers(own))
             return {};
         if (waitsForNone(own))
@@ -192,7 +252,7 @@ private:
                                          .arg(shareText(std::max(0.0, cost) / m_own.seconds),
                                              shareText(otherCost / m_other.seconds))
                                    : shareText(std::max(0.0, cost) / m_own.seconds));
-        return waitsForAll(own) && !hasSlowWorkers(other)
+        return waitsForAll(own) && !hasSlowWorkers(other) && cost > 0
             ? tr("the others wait for %1, which adds %2 to a step of %3")
                   .arg(slowest(own), durationText(cost), durationText(m_own.seconds - cost))
             : QString();
@@ -215,6 +275,8 @@ private:
                 : trigger == Trigger::Drawn
                 ? tr("a round waits for a random worker, which is sometimes a slow one")
                 : QString();
+        if (trigger == Trigger::First && isEager(m_otherSettings.kind) && !waitsForAll(other))
+            return tr("a round starts as soon as one worker is ready, and the baseline's later");
         if (waitsForNone(own))
             return waitsForNone(other) ? QString() : tr("nobody waits for %1").arg(name);
         if (!waitsForAll(other))
@@ -240,8 +302,8 @@ private:
         if (m_own.scenario.cluster.stragglers != m_other.scenario.cluster.stragglers)
             return {};
         for (const auto rule :
-            {&DifferenceWriter::overlap, &DifferenceWriter::period, &DifferenceWriter::asynchrony,
-                &DifferenceWriter::serverLink, &DifferenceWriter::split})
+            {&DifferenceWriter::overlap, &DifferenceWriter::asynchrony,
+                &DifferenceWriter::serverLink, &DifferenceWriter::period, &DifferenceWriter::split})
             if (QString clause = (this->*rule)(); !clause.isEmpty())
                 return clause;
         return hopsAndBytes();
@@ -251,12 +313,20 @@ private:
         const ClusterSettings &own = m_own.scenario.cluster, &other = m_other.scenario.cluster;
         if (isTie() || m_settings != m_otherSettings)
             return {};
-        if (own.bandwidthBitsPerS == other.bandwidthBitsPerS && rackCount(own) == 1
-            && rackCount(other) == 1 && m_own.hops > 1 && !hasLocalSteps(m_settings.kind)
-            && agrees(own.latencyS, other.latencyS))
-            return tr("each of a step's %1 hops has %2 of latency instead of %3")
-                .arg(threeDigits(m_own.hops), durationText(own.latencyS),
-                    durationText(other.latencyS));
+        const double latency
+            = m_own.hops * (own.latencyS + own.jitterS - other.latencyS - other.jitterS);
+        if (rackCount(own) == 1 && rackCount(other) == 1 && m_own.hops > 1
+            && !hasLocalSteps(m_settings.kind) && own.latencyS != other.latencyS
+            && latency / longer() > 0.25) {
+            const QString hops = tr("each of a step's %1 hops has %2 of latency instead of %3")
+                                     .arg(threeDigits(m_own.hops), durationText(own.latencyS),
+                                         durationText(other.latencyS));
+            return own.loss != other.loss
+                ? tr("%1; bandwidth, jitter and packet loss differ too").arg(hops)
+                : own.bandwidthBitsPerS != other.bandwidthBitsPerS
+                ? tr("%1; the bandwidth differs too").arg(hops)
+                : hops;
+        }
         const double compute = m_own.part(StepPart::Compute);
         return differNotably(compute, m_other.part(StepPart::Compute))
             ? QString()
@@ -343,9 +413,16 @@ private:
         if (own > 0 && other > 0)
             return tr("%1 instead of %2").arg(link(m_own), threeDigits(other));
         const StepProfile &central = own > 0 ? m_own : m_other, &peers = own > 0 ? m_other : m_own;
+        if (central.scenario.architecture.compression != Compression::None)
+            return tr("a server returns the weights uncompressed, to each of %1 workers")
+                .arg(central.scenario.cluster.workers);
         const double sent = peers.sentBytes / central.sentBytes;
         if (splitsModel(peers.scenario.architecture.kind) || sent >= central.serverGradients)
             return {};
+        if (1.5 * sent > central.serverGradients && waitsForAll(central.scenario))
+            return tr("a server first receives %1 and then replies, whereas peers send and receive "
+                      "at once")
+                .arg(gradients(central.serverGradients));
         return own > 0
             ? tr("%1, and a link of the baseline %2").arg(link(central), threeDigits(sent))
             : tr("each worker sends %1, whereas %2").arg(gradients(sent), link(central));
@@ -403,8 +480,19 @@ private:
         if (hasBytes && isTie() && m_settings.overlap != Overlap::None
             && m_otherSettings.overlap != Overlap::None)
             return tr("%1, but computation hides the difference").arg(bytes);
+        const double transfer
+            = 8 * std::abs(own - other) / networkSpeed(m_own.scenario.cluster).bandwidthBitsPerS;
+        if (bytesAgree && !isWithin(minDifference)
+            && transfer + (hopsAgree ? latency : 0) < 0.4 * std::abs(longer()) && hasOtherKind())
+            return topologyOf(m_settings.kind) == Topology::Trees && longer() > 0
+                    && 8 * m_settings.pieceBytes > gradientBytes(m_own.scenario)
+                ? tr("the chunks are so large that the tree's levels send one after the other")
+                : QString();
         if (!bytesAgree && !(hopsAgree && latency > 0.3 * std::abs(longer())))
             return {};
+        if (bytesAgree && hasServers(m_settings.kind)
+            && m_settings.compression != Compression::None)
+            return tr("%1, but the weights return uncompressed").arg(bytes);
         if (!hasBytes || !hasHops)
             return hasBytes                 ? bytes
                 : differNotably(own, other) ? hops

@@ -222,7 +222,9 @@ SetupAnswer bothSides(const AnswerFacts& facts) {
 void setCause(
     SetupAnswer& answer, const AnswerFacts& facts, const QString& obstacle, const QString& memory) {
     const QString difference = answer.factor && !facts.quantity ? facts.difference : QString();
+    // Eager-SGD's saving is a difference of two estimates, which an approximation does not resolve.
     const QString cause = facts.verdict
+            && !(facts.own.isApproximate && facts.verdict->kind == RunVerdict::Kind::EagerSaving)
         ? causeText(*facts.verdict, facts.scenario, facts.own.value.value_or(0), difference)
         : difference;
     const qsizetype end = cause.indexOf(QStringLiteral(". ")),

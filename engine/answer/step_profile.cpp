@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/answer/step_profile.h"
 
+#include "engine/results/counterfactuals.h"
 #include "engine/scenario/architectures.h"
 #include "engine/scenario/cluster/stragglers.h"
 #include "engine/scenario/workload.h"
@@ -42,8 +43,13 @@ StepProfile::StepProfile(const ModelInput& input, const AnswerEstimator& estimat
     using enum theory::TermRole;
     constexpr std::array roles{
         Compute, Recomputation, Bubble, UnevenSplit, Update, TensorAllreduces};
-    for (const theory::Term& term : known.formula.corrected.terms)
-        for (std::size_t index = 0; index < roles.size(); ++index)
+    // As in the verdict, a pipeline's idle time is what remains when links take no time.
+    const EpochEstimate free = hasFeature(scenario.architecture.kind, HasStages)
+        ? formulaEstimate(modelInput(withFreeLinks(even.scenario), input.samples, 0))
+        : known;
+    for (std::size_t index = 0; index < roles.size(); ++index)
+        for (const theory::Term& term :
+            (roles[index] == TensorAllreduces ? known : free).formula.corrected.terms)
             if (term.role == roles[index])
                 parts[index] += term.seconds
                     / static_cast<double>(ringside::stepsPerEpoch(scenario, input.samples));

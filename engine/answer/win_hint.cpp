@@ -34,8 +34,9 @@ std::optional<Advantage> advantageOver(const Scenario& setup, const Scenario& ba
                     ? QT_TRANSLATE_NOOP("Catalog", "Wins when the network is slow.")
                     : QT_TRANSLATE_NOOP(
                         "Catalog", "Used within a node, to relieve memory and the network.")};
-        const bool isPeer
-            = own.kind == ArchitectureKind::Ring && familyOf(other.kind) == Family::Allreduce;
+        const bool isPeer = own.kind == ArchitectureKind::Ring
+            && familyOf(other.kind) == Family::Allreduce
+            && topologyOf(other.kind) != Topology::Racks;
         return other.kind == referenceOf(own.kind) || isPeer ? std::optional(advantage)
                                                              : std::nullopt;
     }
