@@ -1127,8 +1127,8 @@
         <translation>Spart Speicher, auch bei langsamen Verbindungen.</translation>
     </message>
     <message>
-        <source>Used to save memory, over fast links.</source>
-        <translation>Spart Speicher, braucht aber schnelle Verbindungen.</translation>
+        <source>Used to split large layers over fast links.</source>
+        <translation>Teilt große Schichten über schnelle Verbindungen auf.</translation>
     </message>
     <message>
         <source>Used to save memory.</source>
@@ -2288,10 +2288,6 @@
         <translation>die Pipeline-Blase kostet %1</translation>
     </message>
     <message>
-        <source>the uneven split adds %1</source>
-        <translation>die ungleiche Aufteilung kostet %1</translation>
-    </message>
-    <message>
         <source>server updates add %1</source>
         <translation>Server-Updates kosten %1</translation>
     </message>
@@ -2310,10 +2306,6 @@
     <message>
         <source>a step takes %1 instead of %2</source>
         <translation>ein Schritt dauert %1 statt %2</translation>
-    </message>
-    <message>
-        <source>only in the baseline, %1</source>
-        <translation>%1, jedoch nur bei der Vergleichsbasis</translation>
     </message>
     <message>
         <source>%1 per step</source>
@@ -2358,10 +2350,6 @@
     <message>
         <source>late workers keep computing during the allreduce, which hides it</source>
         <translation>späte Worker rechnen während des Allreduce weiter und verdecken es so</translation>
-    </message>
-    <message>
-        <source>in the baseline, more workers are late, and keep computing during the allreduce</source>
-        <translation>bei der Vergleichsbasis sind mehr Worker spät und rechnen während des Allreduce weiter</translation>
     </message>
     <message>
         <source>nobody waits, but the slowdown costs %1 of the gradients per second</source>
@@ -2534,6 +2522,78 @@
     <message>
         <source>%1, although %2</source>
         <translation>%1, doch %2</translation>
+    </message>
+    <message>
+        <source>%1 (both without overlap)</source>
+        <translation>%1 (beide ohne Überlappung)</translation>
+    </message>
+    <message>
+        <source>%1, because they cross the network between nodes</source>
+        <translation>%1, weil sie über das Netz zwischen den Knoten laufen</translation>
+    </message>
+    <message>
+        <source>waiting for the largest stage adds %1</source>
+        <translation>das Warten auf die größte Stufe kostet %1</translation>
+    </message>
+    <message>
+        <source>almost nothing</source>
+        <translation>fast nichts</translation>
+    </message>
+    <message>
+        <source>%1 step per epoch instead of %2</source>
+        <translation>%1 Schritt pro Epoche statt %2</translation>
+    </message>
+    <message>
+        <source>%1, with %2 of communication per step</source>
+        <translation>%1, mit %2 Kommunikation pro Schritt</translation>
+    </message>
+    <message>
+        <source>the messages are the same, so communication takes %1 of a step instead of %2</source>
+        <translation>die Nachrichten sind gleich, also braucht Kommunikation %1 eines Schritts statt %2</translation>
+    </message>
+    <message>
+        <source>late workers compute while the others queue at the server, which hides the delay</source>
+        <translation>späte Worker rechnen, während die anderen am Server anstehen, was die Verzögerung verdeckt</translation>
+    </message>
+    <message>
+        <source>with gossip too, the wait for %1 spreads to all workers</source>
+        <translation>auch bei Gossip erfasst das Warten auf %1 alle Worker</translation>
+    </message>
+    <message>
+        <source>nobody waits, but slow workers finish fewer gradients</source>
+        <translation>niemand wartet, aber langsame Worker schaffen weniger Gradienten</translation>
+    </message>
+    <message>
+        <source>in the baseline, more workers compute during the allreduce, which hides it</source>
+        <translation>bei der Vergleichsbasis rechnen mehr Worker während des Allreduce und verdecken es so</translation>
+    </message>
+    <message>
+        <source>a round starts as soon as one worker is ready, and the baseline&apos;s later</source>
+        <translation>eine Runde beginnt, sobald ein Worker fertig ist, bei der Vergleichsbasis später</translation>
+    </message>
+    <message>
+        <source>%1; bandwidth, jitter and packet loss differ too</source>
+        <translation>%1; auch Bandbreite, Jitter und Paketverlust sind anders</translation>
+    </message>
+    <message>
+        <source>%1; the bandwidth differs too</source>
+        <translation>%1; auch die Bandbreite ist anders</translation>
+    </message>
+    <message>
+        <source>a server returns the weights uncompressed, to each of %1 workers</source>
+        <translation>ein Server sendet die Gewichte unkomprimiert an jeden der %1 Worker zurück</translation>
+    </message>
+    <message>
+        <source>a server first receives %1 and then replies, whereas peers send and receive at once</source>
+        <translation>ein Server empfängt erst %1 und antwortet dann, während Peers zugleich senden und empfangen</translation>
+    </message>
+    <message>
+        <source>the chunks are so large that the tree&apos;s levels send one after the other</source>
+        <translation>die Chunks sind so groß, dass die Ebenen des Baums nacheinander senden</translation>
+    </message>
+    <message>
+        <source>%1, but the weights return uncompressed</source>
+        <translation>%1, aber die Gewichte kommen unkomprimiert zurück</translation>
     </message>
 </context>
 <context>

@@ -278,7 +278,7 @@ constexpr Architecture architectureRows[]{
         .summary
         = "Each worker holds a slice of every layer, as in Megatron-LM. Each pair of layers "
           "needs an allreduce in both passes.",
-        .advantage = {WinCondition::None, "Used to save memory, over fast links."},
+        .advantage = {WinCondition::None, "Used to split large layers over fast links."},
         .traffic = "2(L-1)(t-1)/t A",
         .formula = "t_c/t + 2(L-1)(t-1) (A/(t B) + alpha)",
         .unit = "chunk",

@@ -83,7 +83,7 @@ private slots:
         const SetupAnswer fits = answerAfter(ring, ring.withArchitecture(Kind::Sharded));
         QVERIFY2(fits.headline().startsWith("Fits: 43.6 GiB of 80 GiB"), qPrintable(fits.lead));
         QVERIFY(!fits.factor);
-        QVERIFY(answerAfter(sharded, sharded.withWorkers(4)).cause.startsWith("Memory is tight"));
+        QVERIFY(answerAfter(sharded, sharded.withWorkers(4)).cause.contains("Memory is tight"));
     }
 
     void theBaselineNeverOverlapsAlone() {

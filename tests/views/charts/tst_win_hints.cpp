@@ -82,12 +82,14 @@ class WinHintsTest : public QObject {
 
 private slots:
     void everyArchitectureWinsFromTheFirstRun() { QCOMPARE(walk(first()), 17); }
+    /// All but the ring, which is compared with solo, and tensor parallelism.
     void offersWinWithAStraggler() {
-        QCOMPARE(walk(withStraggler().withArchitecture(ArchitectureKind::EagerSolo)), 17);
+        QCOMPARE(walk(withStraggler().withArchitecture(ArchitectureKind::EagerSolo)), 15);
     }
+    /// All that suit it but the ring, which is compared with the hierarchical allreduce.
     void offersWinForResNet() {
         const ModelList models(first());
-        QCOMPARE(walk(models.choose(static_cast<int>(models.mlpCount()))), 15);
+        QCOMPARE(walk(models.choose(static_cast<int>(models.mlpCount()))), 14);
     }
 
     /// Thakur, Rabenseifner and Gropp (2005): 2 (w - 1), log2 w and 2 log2 w.
@@ -101,6 +103,14 @@ private slots:
                     directAnswerEstimator())
                     .hops,
                 hops);
+    }
+
+    void aSmallerBatchCostsCommunication() {
+        const Scenario usual = first().scenario();
+        const ComparedSetup setup = afterChoice(
+            ComparedSetup(first()), first().withEdit(usual, withBatchPerWorker(usual, 5)));
+        QCOMPARE(simulatedFacts(setup, false).difference,
+            "250 steps per epoch instead of 50, with 6.96 ms of communication per step.");
     }
 
     void theCauseNamesWhatDiffers() {
