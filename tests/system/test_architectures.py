@@ -87,7 +87,9 @@ class Answer(Case):
         setup = f"first-run --set workers=8 --set epochs=2 --set stragglers={SLOW_WORKER}"
         sweep = f"sweep {setup} --simulate --vary architecture.kind=ring,hierarchical,sharded,eager-solo"
         self.assertRegex(self.cli(f"{sweep} --out plain").stderr, "hierarchical.*--adapt.*cluster.racks")
-        self.assertNotIn("warning", self.cli(f"{sweep} --adapt --out s").stderr)
+        warnings = self.cli(f"{sweep} --adapt --out s").stderr
+        self.assertNotIn("--adapt", warnings)
+        self.assertRegex(warnings, "hierarchical.*not comparable")
         self.cli("sweep --resume --out s")
         for row in self.rows("s/sweep.csv"):
             alone = self.json(f"simulate {setup} --architecture {row['architecture']}")
