@@ -2468,8 +2468,16 @@
         <translation>ein Server empfängt %1 pro Schritt</translation>
     </message>
     <message>
-        <source>%1, and a link of the baseline %2</source>
-        <translation>%1, ein Worker der Vergleichsbasis %2</translation>
+        <source>%1, through bandwidth, latency, jitter and packet loss</source>
+        <translation>%1, durch Bandbreite, Latenz, Jitter und Paketverlust</translation>
+    </message>
+    <message>
+        <source>no worker is slow, which saves %1 per step</source>
+        <translation>kein Worker ist langsam, was %1 pro Schritt spart</translation>
+    </message>
+    <message>
+        <source>%1; a baseline worker sends %2</source>
+        <translation>%1; ein Worker der Vergleichsbasis sendet %2</translation>
     </message>
     <message>
         <source>each worker sends %1, whereas %2</source>

@@ -83,8 +83,9 @@ private:
     bool isWithin(double share) const { return std::abs(longer()) < share * m_other.seconds; }
     bool isTie() const { return isWithin(0.005); }
     double change(StepPart part) const {
-        return hasOtherKind() ? costOf(m_own, part) - costOf(m_other, part)
-                              : m_own.part(part) - m_other.part(part);
+        const bool areBothEager = isEager(m_settings.kind) && isEager(m_otherSettings.kind);
+        return hasOtherKind() && !areBothEager ? costOf(m_own, part) - costOf(m_other, part)
+                                               : m_own.part(part) - m_other.part(part);
     }
     bool agrees(double own, double other) const {
         return differNotably(own, other) && (own - other) * longer() > 0;
@@ -173,6 +174,8 @@ private:
                 .arg(count, durationText(m_own.part(StepPart::Communication)));
         if (isWithin(0.01))
             return tr("%1, at nearly the same time per step").arg(count);
+        if (m_main == StepPart::Stragglers && !waitsForAll(m_own.scenario))
+            return count;
         const QString link = m_main == StepPart::Communication ? serverLink() : QString();
         return (hasFewer == (longer() > 0) ? tr("%1, but %2") : tr("%1, and %2"))
             .arg(count, link.isEmpty() ? mainPart() : link);
@@ -244,6 +247,8 @@ private:
             return cost < otherCost
                 ? tr("late workers keep computing during the allreduce, which hides it")
                 : tr("in the baseline, more workers compute during the allreduce, which hides it");
+        if (!hasSlowWorkers(own) && otherCost > 0 && longer() < 0)
+            return tr("no worker is slow, which saves %1 per step").arg(durationText(otherCost));
         if (own.cluster.stragglers == other.cluster.stragglers || !hasSlowWorkers(own))
             return {};
         if (waitsForNone(own))
@@ -317,7 +322,7 @@ private:
             = m_own.hops * (own.latencyS + own.jitterS - other.latencyS - other.jitterS);
         if (rackCount(own) == 1 && rackCount(other) == 1 && m_own.hops > 1
             && !hasLocalSteps(m_settings.kind) && own.latencyS != other.latencyS
-            && latency / longer() > 0.25) {
+            && latency / longer() > 0.5) {
             const QString hops = tr("each of a step's %1 hops has %2 of latency instead of %3")
                                      .arg(threeDigits(m_own.hops), durationText(own.latencyS),
                                          durationText(other.latencyS));
@@ -327,6 +332,9 @@ private:
                 ? tr("%1; the bandwidth differs too").arg(hops)
                 : hops;
         }
+        if (own.loss != other.loss && own.jitterS != other.jitterS && own.latencyS != other.latencyS
+            && own.bandwidthBitsPerS != other.bandwidthBitsPerS)
+            return tr("%1, through bandwidth, latency, jitter and packet loss").arg(mainPart());
         const double compute = m_own.part(StepPart::Compute);
         return differNotably(compute, m_other.part(StepPart::Compute))
             ? QString()
@@ -423,9 +431,8 @@ private:
             return tr("a server first receives %1 and then replies, whereas peers send and receive "
                       "at once")
                 .arg(gradients(central.serverGradients));
-        return own > 0
-            ? tr("%1, and a link of the baseline %2").arg(link(central), threeDigits(sent))
-            : tr("each worker sends %1, whereas %2").arg(gradients(sent), link(central));
+        return own > 0 ? tr("%1; a baseline worker sends %2").arg(link(central), threeDigits(sent))
+                       : tr("each worker sends %1, whereas %2").arg(gradients(sent), link(central));
     }
 
     QString split() const {
@@ -459,6 +466,10 @@ private:
     QString hopsAndBytes() const {
         if (m_own.hops == 0 || m_other.hops == 0
             || localStepCount(m_settings) != localStepCount(m_otherSettings))
+            return {};
+        if (hasOtherKind() && rackCount(m_own.scenario.cluster) > 1
+            && (topologyOf(m_settings.kind) == Topology::Trees
+                || topologyOf(m_otherSettings.kind) == Topology::Trees))
             return {};
         const bool isUplink = m_own.uplinkBytes > 0 && m_other.uplinkBytes > 0
             && !differNotably(m_own.sentBytes, m_other.sentBytes);
