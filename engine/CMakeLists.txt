@@ -10,6 +10,8 @@ ringside_unit(engine-scenario scenario catalog)
 add_subdirectory(table)
 add_subdirectory(python)
 
+add_subdirectory(shaping)
+
 ringside_unit(engine-grading script assignment submissions)
 
 ringside_precompiled_headers(engine-headers <engine/scenario/schema/json_text.h> LINK Qt6::Core nlohmann_json::nlohmann_json)

@@ -1,6 +1,6 @@
 ringside_depends(engine/advice engine/answer engine/assignment engine/base engine/catalog engine/compare engine/data
   engine/explain engine/export engine/fork engine/hosts engine/import engine/lesson engine/node engine/prediction
-  engine/process engine/python engine/record engine/results engine/run engine/scenario engine/script engine/setup
+  engine/process engine/python engine/record engine/results engine/run engine/scenario engine/script engine/setup engine/shaping
   engine/simulated engine/strategies engine/submissions engine/sweep engine/table engine/theory engine/trace
   engine/words)
 # The command line: also what the window starts to lead a run. Its commands are a library, since ringside-draw has them, too.

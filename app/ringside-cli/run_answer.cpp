@@ -90,7 +90,7 @@ bool isSameTime(double first, double second) {
 std::optional<AnswerFacts> factsWithBaseline(const RunResult& result, const Scenario& before) {
     const AnswerFacts run = factsOfRun(result);
     if (!run.own.value || !result.ended || result.end.outcome != Outcome::Finished
-        || !simulationInput(result.scenario))
+        || result.run.hasShapedLinks() || !simulationInput(result.scenario))
         return std::nullopt;
     const ComparedSetup setup = setupOfChoice(before, result.scenario);
     if (!haveSameSettings(setup.scenario, result.scenario))

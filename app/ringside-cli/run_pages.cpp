@@ -2,6 +2,7 @@
 
 #include "app/ringside-cli/messages.h"
 #include "app/ringside-cli/room_pages.h"
+#include "app/ringside-cli/shaping_summary.h"
 #include "app/ringside-cli/summary.h"
 #include "engine/base/shown_text.h"
 #include "engine/catalog/catalog.h"
@@ -168,7 +169,7 @@ std::string runPages(const RunResult& result) {
     const Scenario& scenario = result.scenario;
     if (const std::optional<MemoryExcess> excess = memoryExcess(scenario))
         text += "out of memory on real GPUs: " + memoryExcessText(*excess) + '\n';
-    text += eagerLines(result) + roomLines(result);
+    text += eagerLines(result) + roomLines(result) + shapingLines(result.run);
     if (supports(scenario, Capability::Training))
         text += replicaLines(result.end, scenario.architecture.kind);
     if (supports(scenario, Capability::Reconfiguration))

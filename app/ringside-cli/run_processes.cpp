@@ -10,6 +10,7 @@
 #include "app/ringside-cli/reserved_record.h"
 #include "app/ringside-cli/room_pages.h"
 #include "app/ringside-cli/run_answer.h"
+#include "app/ringside-cli/shaping_summary.h"
 #include "app/ringside-cli/summary.h"
 #include "app/ringside-cli/table_arguments.h"
 #include "engine/catalog/catalog.h"
@@ -139,6 +140,7 @@ void tellResult(const RunOptions& arguments, const std::string& record, const En
         (arguments.json ? std::cerr : std::cout)
             << summaryLine(result) << '\n'
             << workLines(result) << eagerLines(result) << roomLines(result)
+            << shapingLines(result.run)
             << answerLines(result, arguments.json ? std::nullopt : arguments.beforeChoice)
             << "run file: " << record << std::endl;
     if (!arguments.control)
@@ -229,7 +231,7 @@ int runProcesses(const Scenario& scenario, const RunOptions& arguments, Interrup
             overMachines(
                 scenario, arguments, [&](const std::string& line) { report.tell(line); },
                 [&](const std::string& machines) { report.show(machines); }),
-            arguments.pythonArguments, scenarioOnThisHost(scenario)},
+            arguments.pythonArguments, scenarioOnThisHost(scenario), arguments.shapesLinks},
         report);
     coordinator.watch(interruption.descriptor(), [&] {
         if (interruption.arrived())

@@ -34,6 +34,7 @@ struct RunOptions {
     bool keepsMachines = false; ///< for the next run
     bool measuresLinks = false; ///< also if kept machines still have the last results
     bool unencrypted = false; ///< between nodes without emulation
+    bool shapesLinks = false;
     std::vector<std::string> pythonArguments; ///< see CoordinatorOptions
     std::optional<Scenario> beforeChoice; ///< see answerLines()
 };

@@ -96,7 +96,7 @@ void EntryReader::read(SimulatedRuns simulated) {
     const auto epochs = rows<EpochRow>("ORDER BY seq");
     const auto evaluations = rows<EvaluationRow>("ORDER BY seq");
     if (run)
-        readRun(*run, kindOfProcesses(scenario));
+        readRun(*run, run->hasShapedLinks() ? RunKind::Measured : kindOfProcesses(scenario));
     readEpochs(epochs);
     if (!evaluations.empty())
         m_entry.accuracy = evaluations.back().testAccuracy;

@@ -10,7 +10,7 @@ namespace {
 constexpr int eventsAtOnce = 64; // between two looks at the sockets
 
 Time beginOf(const GenerationSetup& setup) {
-    const ProcessClock clock(setup.start.t0Nanoseconds, setup.leader);
+    const ProcessClock clock(setup.start.t0Nanoseconds, setup.leader, setup.start.slowdown);
     return setup.start.join ? std::max(Time{}, clock.now()) : Time{};
 }
 
@@ -22,7 +22,7 @@ ClockedGeneration::ClockedGeneration(const GenerationSetup& setup)
             setup.scenario.cluster.workers + serverCount(setup.scenario),
             setup.start.join.has_value()),
         beginOf(setup))
-    , m_clock(setup.start.t0Nanoseconds, setup.leader) {
+    , m_clock(setup.start.t0Nanoseconds, setup.leader, setup.start.slowdown) {
     m_computer.leaveShortWork();
 }
 

@@ -81,7 +81,7 @@ NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(ConnectMessage, absent, restarted, contacts)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(ReconnectMessage, rank, incarnation, contact)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(ClockMessage, here, there, rate)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(
-    StartMessage, generation, t0Nanoseconds, measuredSeconds, join, due, last)
+    StartMessage, generation, t0Nanoseconds, measuredSeconds, join, due, last, slowdown)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(ChangeMessage, path, value, fromStep, at)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(HaltMessage, attempt, dead, joining, due)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(DepartMessage, departure, due)

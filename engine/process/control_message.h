@@ -131,6 +131,7 @@ struct StartMessage {
     std::optional<Departure> join; ///< this node was started anew, and the others train already
     Time due; ///< coupled: when it joins them
     Step last = 0; ///< of the process before
+    std::int64_t slowdown = 1; ///< see ProcessClock
 };
 /// Something of the scenario is another way from now on (see LiveChange in engine/strategies).
 struct ChangeMessage {

@@ -20,6 +20,13 @@ double processorSeconds() {
     return seconds(usage.ru_utime) + seconds(usage.ru_stime);
 }
 
+/// On shaped links the kernel delays messages, although the scenario describes an emulation.
+std::shared_ptr<const NicSettings> interfaceSettings(const GenerationSetup& setup) {
+    Scenario scenario = setup.scenario;
+    scenario.cluster.emulate = !setup.plan.native;
+    return nicSettings(scenario);
+}
+
 } // namespace
 
 Generation::Generation(const GenerationSetup& setup, std::unique_ptr<ProcessWire> wire, Time now)
@@ -30,7 +37,7 @@ Generation::Generation(const GenerationSetup& setup, std::unique_ptr<ProcessWire
     , m_wire(std::move(wire))
     , m_computer(m_loop)
     , m_node({m_loop, m_wire->pool(), m_trace, *m_wire, m_computer, setup.rank,
-          m_scenario.cluster.workers, serverCount(m_scenario), nicSettings(m_scenario)})
+          m_scenario.cluster.workers, serverCount(m_scenario), interfaceSettings(setup)})
     , m_participant(m_node, m_scenario, setup.plan, setup.train)
     , m_processorSecondsBefore(processorSeconds()) {
     m_starter.participant = &m_participant;

@@ -296,6 +296,7 @@ void NodeProcess::begin(const StartMessage& start) {
     RunPlan plan
         = planOf(m_configuration.scenario, m_configuration.samples, start.measuredSeconds, m_start);
     plan.userCode = m_userCode;
+    plan.native = !m_coupling;
     const GenerationSetup setup{
         m_configuration.scenario, plan, m_train, m_configuration.rank, m_endpoint, start, m_leader};
     if (m_coupling)

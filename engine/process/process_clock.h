@@ -49,15 +49,20 @@ private:
 /// Cluster time where it is that of the clock on the wall.
 class ProcessClock {
 public:
-    /// `t0Nanoseconds`: of the leader's clock.
-    explicit ProcessClock(std::int64_t t0Nanoseconds, const ClockLine& leader = {})
+    /// `t0Nanoseconds`: of the leader's clock. A cluster second lasts `slowdown` seconds.
+    explicit ProcessClock(
+        std::int64_t t0Nanoseconds, const ClockLine& leader = {}, std::int64_t slowdown = 1)
         : m_t0(t0Nanoseconds)
-        , m_leader(leader) { }
+        , m_leader(leader)
+        , m_slowdown(slowdown) { }
 
     Time cluster(std::int64_t wallNanoseconds) const {
-        return Time::fromPicoseconds((m_leader.leaders(wallNanoseconds) - m_t0) * 1000);
+        return Time::fromPicoseconds(
+            (m_leader.leaders(wallNanoseconds) - m_t0) * 1000 / m_slowdown);
     }
-    std::int64_t wall(Time cluster) const { return m_leader.own(m_t0 + cluster.ps / 1000); }
+    std::int64_t wall(Time cluster) const {
+        return m_leader.own(m_t0 + cluster.ps / 1000 * m_slowdown);
+    }
     Time now() const { return cluster(monotonicNanoseconds()); }
     /// This machine's clock when the leader's says that.
     std::int64_t own(std::int64_t leaders) const { return m_leader.own(leaders); }
@@ -68,6 +73,7 @@ public:
 private:
     std::int64_t m_t0;
     ClockLine m_leader;
+    std::int64_t m_slowdown;
 };
 
 } // namespace ringside

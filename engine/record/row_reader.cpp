@@ -75,7 +75,7 @@ void RowReader::readSingleRows(std::int64_t after, std::int64_t upTo, RunBatch& 
     read(piece, runs);
     if (!runs.empty())
         batch.run = runs.back();
-    if (!runs.empty() && runs.back().kind != RunKind::Simulated)
+    if (!runs.empty() && runs.back().kind != RunKind::Simulated && !runs.back().hasShapedLinks())
         batch.run->kind = kindOfProcesses(m_scenario); // the first files call all of these measured
     if (batch.run && !runs.empty() && runs.back().linkBandwidthBitsPerS > 0
         && runs.back().measuredScenario.empty()) {

@@ -146,6 +146,11 @@ struct RunRow {
     double linkLatencyS = 0, linkBandwidthBitsPerS = 0;
     std::string measuredScenario; ///< JSON; see measured_scenario.h
     std::optional<ForkOrigin> fork;
+    double shapingSlowdown = 0;
+    double shapedEpochS = 0, shapedModelEpochS = 0;
+    bool hostBusy = false;
+
+    bool hasShapedLinks() const { return shapingSlowdown > 0; }
 };
 template <>
 inline constexpr auto rowTable<RunRow> = RowTable{"run", "one row: run parameters",
@@ -172,6 +177,20 @@ inline constexpr auto rowTable<RunRow> = RowTable{"run", "one row: run parameter
             "for a run without emulation, the emulated scenario (JSON) with the links and compute "
             "times that were measured before training. Empty if nothing was measured"}
             .since("''"),
+        Column{"shaping_slowdown", &RunRow::shapingSlowdown,
+            "for a run on shaped links, the factor by which links and computation were slowed "
+            "down. All cluster times are already divided by it. 0 for other runs"}
+            .since("0.0"),
+        Column{"shaped_epoch_s", &RunRow::shapedEpochS,
+            "for a finished run on shaped links, the time of a whole epoch at the rate measured "
+            "after the first steps. 0 if unknown"}
+            .since("0.0"),
+        Column{"shaped_model_epoch_s", &RunRow::shapedModelEpochS,
+            "the same time from a simulation of the same steps. 0 if unknown"}
+            .since("0.0"),
+        Column{"host_busy", &RunRow::hostBusy,
+            "whether other programs kept the computer busy during a run on shaped links"}
+            .since("0"),
     }};
 
 struct RoundRow {

@@ -487,12 +487,14 @@ RunVerdict PhaseAnalysis::verdict() const {
         verdict.script.emplace();
         verdict.computeShare = std::min(1.0, m_totals.scriptComputeSeconds / stepSeconds());
     }
-    if (m_scenario.cluster.emulate && m_totals.duration > Time{})
+    const bool isShaped = m_context.run.hasShapedLinks(); // the model is under test
+    if (m_scenario.cluster.emulate && !isShaped && m_totals.duration > Time{})
         verdict.serverLinkBusy
             = std::min(1.0, m_totals.serverLinkBusy.seconds() / m_totals.duration.seconds());
     noteLateGradients(verdict, m_totals);
     const bool isEagerRun = isEager(m_scenario.architecture.kind) && verdict.workers > 1;
-    if (!m_counterfactuals || !(isEagerRun ? findEagerSaving(verdict) : findLargestCost(verdict))) {
+    if (!m_counterfactuals || isShaped
+        || !(isEagerRun ? findEagerSaving(verdict) : findLargestCost(verdict))) {
         verdict.kind = RunVerdict::Kind::Observed;
         if (!m_scenario.cluster.emulate)
             noteBusyCores(verdict);

@@ -410,6 +410,11 @@ nlohmann::ordered_json resultToJson(const RunResult& result) {
     if (const std::optional<Scenario> measured
         = measuredScenarioFromText(result.run.measuredScenario))
         json["measured_scenario"] = scenarioToJson(*measured);
+    if (const RunRow& run = result.run; run.hasShapedLinks())
+        json["shaped_links"] = {{"slowdown", run.shapingSlowdown},
+            {"epoch_s", run.shapedEpochS > 0 ? Json(run.shapedEpochS) : Json()},
+            {"model_epoch_s", run.shapedEpochS > 0 ? Json(run.shapedModelEpochS) : Json()},
+            {"host_busy", run.hostBusy}};
     if (!result.machines.empty())
         json["machines"] = rowsToJson(result.machines);
     if (result.run.linkBandwidthBitsPerS > 0) {

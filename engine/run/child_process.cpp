@@ -64,9 +64,11 @@ ChildProcess::ChildProcess(const ChildCommand& command) {
     setup.arguments.insert(setup.arguments.begin(), command.program);
     if (command.shared >= 0)
         setup.descriptors.push_back(command.shared);
-    setup.prepare = [inherited = static_cast<int>(setup.descriptors.size())] {
+    setup.prepare = [&command, inherited = static_cast<int>(setup.descriptors.size())] {
         umask(077);
         offerToOutOfMemoryKiller();
+        if (command.prepare)
+            command.prepare();
         closeOnExecFrom(inherited);
     };
     Subprocess process(std::move(setup));

@@ -5,10 +5,12 @@
 #include "engine/results/host.h"
 #include "engine/run/clocked_control.h"
 #include "engine/run/coupled_control.h"
+#include "engine/shaping/shaped_run.h"
 #include "engine/strategies/live_change.h"
 #include "engine/trace/remark_text.h"
 
 #include <algorithm>
+#include <cmath>
 #include <iterator>
 
 namespace ringside {
@@ -81,7 +83,8 @@ EndRow Coordinator::run() {
 /// What decides about deaths and orders is another matter where the nodes are coupled than by the
 /// clock.
 void Coordinator::makeLeaders() {
-    m_time.emplace(m_nodes->leash(), *m_journal);
+    m_time.emplace(
+        m_nodes->leash(), *m_journal, m_shaping ? std::llround(m_shaping->slowdown()) : 1);
     const TrainingRun run{
         m_scenario, m_plan, *m_nodes, *m_journal, *m_time, [this] { return mayBeMended(); }};
     const Deaths::Services services{[this](const ChangeEvent& event) {
@@ -117,7 +120,8 @@ void Coordinator::train() {
         m_nodes->leash()->begin();
     // Other machines have other clocks; coupled nodes need none.
     m_nodes->hub().sendToAll(StartMessage{.t0Nanoseconds = m_nodes->leash() ? 0 : m_time->origin(),
-        .measuredSeconds = m_plan.measuredSeconds});
+        .measuredSeconds = m_plan.measuredSeconds,
+        .slowdown = m_time->slowdown()});
     m_lastStepSeen = m_lastOrder = monotonicNanoseconds();
     m_observer.stateChanged(RunState::Running, "");
     m_sleep.look();
@@ -258,6 +262,11 @@ EndRow Coordinator::end(EndRow row) {
     const bool whole = row.outcome == Outcome::Finished || (m_deaths && m_deaths->reason());
     m_journal->finish(whole ? row.cluster : m_journal->latest());
     judge(row);
+    if (m_shaping) {
+        m_shaping->complete(
+            m_run, row.outcome == Outcome::Finished && m_journal->changes().empty());
+        m_recorder->run(m_run);
+    }
     row.weightsSha256 = m_journal->weightsSha256();
     row.recordingSeconds = m_recorder->writerSeconds();
     m_recorder->finish(row);

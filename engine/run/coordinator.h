@@ -16,6 +16,8 @@
 
 namespace ringside {
 
+class ShapedRun;
+
 /// Idle -> Starting -> Running <-> Paused -> Stopping -> Idle. A failure is a reason, not a state.
 enum class RunState : std::uint8_t { Idle, Starting, Running, Paused, Stopping };
 
@@ -57,6 +59,7 @@ struct CoordinatorOptions {
     std::vector<std::string> pythonArguments = {};
     /// Without emulation: the scenario as this host's calibration describes it, if there is one.
     std::optional<Scenario> hostScenario{};
+    bool shapesLinks = false; ///< see engine/shaping
 };
 
 /// Leads one run of processes from start to record: spawns and supervises the nodes, calibrates,
@@ -154,6 +157,7 @@ private:
     HostRow m_host;
     RunRow m_run;
     RunPlan m_plan;
+    std::unique_ptr<ShapedRun> m_shaping;
     std::unique_ptr<Recorder> m_recorder;
     std::unique_ptr<RunJournal> m_journal;
     std::unique_ptr<RunNodes> m_nodes;

@@ -4,6 +4,7 @@
 #include "engine/node/node.h"
 #include "engine/process/process_clock.h"
 #include "engine/run/coordinator.h"
+#include "engine/shaping/shaped_run.h"
 #include "engine/trace/change_text.h"
 
 #include <algorithm>
@@ -183,6 +184,11 @@ void Coordinator::record(const TelemetryRow& row) {
     };
     m_journal->setWall(m_time->wallSeconds());
     std::visit(Player{*m_journal}, row.told);
+    if (const auto* step = std::get_if<StepEvent>(&row.told); step && m_shaping)
+        m_shaping->rate().step(*step);
+    if (const auto* contribution = std::get_if<ContributionEvent>(&row.told);
+        contribution && m_shaping)
+        m_shaping->rate().contribution(*contribution);
     if (std::holds_alternative<StepEvent>(row.told)
         || std::holds_alternative<ContributionEvent>(row.told))
         m_lastStepSeen = monotonicNanoseconds();
@@ -222,6 +228,7 @@ void Coordinator::loseForGood(const ChildExit& ended) {
 
 /// A new process takes the place of a dead one's among the others.
 void Coordinator::join(Rank rank, StartMessage start) {
+    start.slowdown = m_time->slowdown();
     RunNode& node = (*m_nodes)[rank];
     node.life = RunNode::Life::Lives;
     node.heardAt = monotonicNanoseconds();

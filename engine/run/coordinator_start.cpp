@@ -12,6 +12,7 @@
 #include "engine/scenario/cluster/topology.h"
 #include "engine/scenario/code/python_code.h"
 #include "engine/scenario/worker_limit.h"
+#include "engine/shaping/shaped_run.h"
 
 #include <algorithm>
 #include <numeric>
@@ -62,6 +63,12 @@ void Coordinator::prepare() {
 
     m_host = thisHost(m_options.version);
     m_run.kind = kindOfProcesses(m_scenario);
+    if (m_options.shapesLinks) {
+        m_shaping = std::make_unique<ShapedRun>(m_scenario, samples);
+        m_plan.native = true;
+        m_run.kind = RunKind::Measured;
+        m_run.shapingSlowdown = m_shaping->slowdown();
+    }
     m_run.startedAt = utcNow();
     m_run.samples = samples;
     m_run.stepsPerEpoch = m_plan.stepsPerEpoch;
@@ -82,7 +89,8 @@ void Coordinator::prepare() {
 void Coordinator::startNodes() {
     RunDirectory::removeStale();
     m_nodes = std::make_unique<RunNodes>(m_scenario, m_plan, m_options.nodeProgram,
-        m_options.version, m_options.pace, m_options.elsewhere, m_options.pythonArguments);
+        m_options.version, m_options.pace, m_options.elsewhere, m_options.pythonArguments,
+        m_shaping ? &m_shaping->network() : nullptr);
     while (!m_nodes->supervisor().isReady())
         turn(100); // who asks to stop is heard meanwhile
     for (const MachineRow& machine : m_nodes->supervisor().machines())

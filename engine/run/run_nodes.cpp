@@ -5,6 +5,7 @@
 #include "engine/process/process_clock.h"
 #include "engine/process/shared_values.h"
 #include "engine/run/supervisor.h"
+#include "engine/shaping/shaped_network.h"
 
 #include <algorithm>
 #include <csignal>
@@ -41,9 +42,10 @@ void addCounts(NodeAccount& whole, const NodeAccount& more) {
 
 RunNodes::RunNodes(const Scenario& scenario, const RunPlan& plan, std::string program,
     std::string version, double pace, const Elsewhere& elsewhere,
-    std::vector<std::string> arguments)
+    std::vector<std::string> arguments, const ShapedNetwork* network)
     : m_scenario(scenario)
     , m_plan(plan)
+    , m_network(network)
     , m_program(std::move(program))
     , m_version(std::move(version))
     , m_arguments(std::move(arguments))
@@ -58,6 +60,8 @@ RunNodes::RunNodes(const Scenario& scenario, const RunPlan& plan, std::string pr
         m_supervisor = elsewhere(m_directory.path());
     else
         m_supervisor = std::make_unique<Supervisor>();
+    if (network)
+        return;
     if (scenario.cluster.emulate)
         m_leash.emplace(m_directory.path(), count(), pace);
     else if (!elsewhere)
@@ -75,12 +79,18 @@ std::string RunNodes::nameOf(Rank rank) const {
 
 void RunNodes::spawn(Rank rank, const Scenario& scenario) {
     const auto startFile = m_plan.start ? m_directory.startFile() : std::filesystem::path();
+    Reach reach;
+    std::function<void()> prepare;
+    if (m_network) {
+        reach = {.machine = rank, .address = ShapedNetwork::addressOf(rank), .encrypted = false};
+        prepare = [this, rank] { m_network->enter(rank); };
+    }
     m_supervisor->spawn(rank,
         {m_program, m_arguments,
             toJson(NodeConfiguration{m_directory.path(), m_nonce, rank, m_plan.samples, m_version,
                 scenario, startFile, m_incarnations[static_cast<std::size_t>(rank)],
-                m_leash.has_value(), m_values >= 0, {}, m_train->address}),
-            m_leash ? m_leash->board() : m_values});
+                m_leash.has_value(), m_values >= 0, reach, m_train->address}),
+            m_leash ? m_leash->board() : m_values, prepare});
 }
 
 void RunNodes::startAnew(Rank rank) {

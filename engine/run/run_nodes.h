@@ -19,6 +19,8 @@
 
 namespace ringside {
 
+class ShapedNetwork;
+
 /// What the leader of a run knows of one node.
 struct RunNode {
     enum class Life : std::uint8_t {
@@ -56,7 +58,8 @@ public:
     /// `program`: path of ringside-node. `elsewhere` empty: the nodes run here. Scenario and plan
     /// must outlive it. Throws Error.
     RunNodes(const Scenario&, const RunPlan&, std::string program, std::string version, double pace,
-        const Elsewhere& elsewhere, std::vector<std::string> arguments = {});
+        const Elsewhere& elsewhere, std::vector<std::string> arguments = {},
+        const ShapedNetwork* = nullptr);
 
     int count() const { return static_cast<int>(m_nodes.size()); }
     RunNode& operator[](Rank rank) { return m_nodes[static_cast<std::size_t>(rank)]; }
@@ -105,6 +108,7 @@ private:
 
     const Scenario& m_scenario;
     const RunPlan& m_plan;
+    const ShapedNetwork* m_network;
     const std::string m_program, m_version;
     const std::vector<std::string> m_arguments;
     const std::uint64_t m_nonce = makeRunNonce();

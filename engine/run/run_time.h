@@ -12,9 +12,12 @@ namespace ringside {
 class RunTime {
 public:
     /// `leash` null: the nodes go by the clock.
-    RunTime(const Leash* leash, const RunJournal& journal)
+    RunTime(const Leash* leash, const RunJournal& journal, std::int64_t slowdown = 1)
         : m_leash(leash)
-        , m_journal(journal) { }
+        , m_journal(journal)
+        , m_slowdown(slowdown) { }
+
+    std::int64_t slowdown() const { return m_slowdown; }
 
     /// Cluster time 0 is then. All in ns of CLOCK_MONOTONIC.
     void begin(std::int64_t wall) { m_begin = wall; }
@@ -34,7 +37,7 @@ public:
     }
     /// By the clock.
     Time at(std::int64_t wall) const {
-        return std::max(Time{}, ProcessClock(origin()).cluster(wall));
+        return std::max(Time{}, ProcessClock(origin(), {}, m_slowdown).cluster(wall));
     }
 
     bool paused() const { return m_pausedAt.has_value(); }
@@ -51,6 +54,7 @@ public:
 private:
     const Leash* m_leash;
     const RunJournal& m_journal;
+    std::int64_t m_slowdown;
     std::int64_t m_begin = 0;
     std::optional<std::int64_t> m_pausedAt;
     std::int64_t m_pausedFor = 0; ///< pauses that are over

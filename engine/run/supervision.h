@@ -3,6 +3,7 @@
 
 #include "engine/results/host.h"
 
+#include <functional>
 #include <string>
 #include <vector>
 
@@ -14,6 +15,7 @@ struct ChildCommand {
     std::vector<std::string> arguments; ///< without the program's name; never anything secret
     std::string configuration; ///< what the child reads on its standard input, then end of file
     int shared = -1; ///< a descriptor that it inherits as 3
+    std::function<void()> prepare = {}; ///< see SubprocessSetup
 };
 
 /// The end of a child.

@@ -62,7 +62,8 @@ Work AsyncShard::updateWork(Message push) {
     Work work;
     work.state = NodeState::Update;
     work.step = m_push->step();
-    work.duration = Time::fromSeconds(m_plan.native ? 0 : m_scenario.architecture.updateS);
+    work.duration
+        = Time::fromSeconds(m_scenario.cluster.emulate ? m_scenario.architecture.updateS : 0);
     work.job = this;
     return work;
 }

@@ -53,7 +53,8 @@ Work Shard::updateWork(Step step) {
     Work work;
     work.state = NodeState::Update;
     work.step = step;
-    work.duration = Time::fromSeconds(m_plan.native ? 0 : m_scenario.architecture.updateS);
+    work.duration
+        = Time::fromSeconds(m_scenario.cluster.emulate ? m_scenario.architecture.updateS : 0);
     work.job = this;
     return work;
 }
