@@ -51,10 +51,12 @@ private:
 
 } // namespace
 
-RunResult quietRun(
-    const Scenario& scenario, const std::string& record, Interruption& interruption) {
+RunResult quietRun(const Scenario& scenario, const std::string& record, Interruption& interruption,
+    bool shapesLinks) {
     QuietReport report(scenario);
-    Coordinator coordinator(scenario, {nodeProgram(), record, RINGSIDE_VERSION}, report);
+    CoordinatorOptions options{nodeProgram(), record, RINGSIDE_VERSION};
+    options.shapesLinks = shapesLinks;
+    Coordinator coordinator(scenario, options, report);
     coordinator.watch(interruption.descriptor(), [&] {
         if (interruption.arrived())
             coordinator.stop(Topic::Interrupted);

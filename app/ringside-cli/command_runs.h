@@ -15,7 +15,8 @@ namespace ringside {
 /// One of several runs with real processes: it needs no bar of its own, and only what it warns of
 /// is told. `interruption` was made before the first thread. Throws RunStopped when it has come,
 /// FileError when the record has not taken all of the run, and as Coordinator.
-RunResult quietRun(const Scenario&, const std::string& record, Interruption& interruption);
+RunResult quietRun(const Scenario&, const std::string& record, Interruption& interruption,
+    bool shapesLinks = false);
 
 /// Simulates, prints the result on `out`, and returns the exit code. The result is told
 /// also when its record could not be written to the end. For `beforeChoice`, see answerLines().

@@ -9,6 +9,7 @@
 #include "app/ringside-cli/setup_argument.h"
 #include "app/ringside-cli/sweep_adaptation.h"
 #include "app/ringside-cli/sweep_folder_checks.h"
+#include "app/ringside-cli/sweep_shaping.h"
 #include "app/ringside-cli/sweep_summary.h"
 #include "engine/base/export_file.h"
 #include "engine/base/file_text.h"
@@ -55,6 +56,7 @@ struct SweepArguments {
     std::string calibration;
     bool simulate = false;
     bool train = false;
+    bool shapesLinks = false;
     bool adapt = false;
     bool resume = false;
 };
@@ -185,8 +187,9 @@ SweepPlan planFrom(const SweepArguments& arguments) {
         // More repeats than there were: somebody has looked, and wants to know more.
         plan.looks = stored.looks + (plan.repeats > stored.repeats ? 1 : 0);
     }
-    plan.simulate
-        = plan.simulate || arguments.simulate || !supports(plan.base, Capability::Training);
+    plan.shapesLinks = plan.shapesLinks || arguments.shapesLinks;
+    plan.simulate = plan.simulate || arguments.simulate
+        || (!plan.shapesLinks && !supports(plan.base, Capability::Training));
     plan.train = plan.simulate && (plan.train || arguments.train);
     if (plan.train)
         requireTrainable(plan.base);
@@ -279,7 +282,7 @@ void runAll(const SweepArguments& arguments, const SweepPlan& plan,
         const std::string record = partOf(arguments, point);
         clearRecord(record);
         return point.simulate ? simulated(arguments, point.train, point, record, interruption)
-                              : quietRun(point.scenario, record, interruption);
+                              : quietRun(point.scenario, record, interruption, plan.shapesLinks);
     };
     const auto add = [&](const SweepPoint& point, const RunResult& result) {
         dataCheck.addRun(point.scenario.data, result.data.checksum);
@@ -350,6 +353,9 @@ int sweep(const SweepArguments& arguments) {
         }
     requireInputsElsewhere(arguments.out, points);
     requireTableOfRuns(arguments.out, points);
+    if (plan.shapesLinks)
+        announceShapedSweep(
+            plan, points, arguments.resume ? std::optional(arguments.out) : std::nullopt);
     SweepDataCheck dataCheck(arguments.out, points, arguments.resume);
     prepareFolder(arguments, plan);
     calibrateNativeRuns(points);
@@ -387,7 +393,7 @@ int sweep(const SweepArguments& arguments) {
     int finished = 0;
     for (const SweepMean& mean : means)
         finished += mean.runs();
-    return finished == static_cast<int>(points.size()) ? exitCode::done : exitCode::failed;
+    return finished == std::ssize(table.rows()) ? exitCode::done : exitCode::failed;
 }
 
 } // namespace
@@ -426,6 +432,9 @@ void addSweepCommand(CLI::App& program, Chosen& chosen) {
     command.add_flag(
         "--simulate", arguments.simulate, "Simulate the runs instead of starting worker processes");
     command.add_flag("--train", arguments.train, "With --simulate, also compute real gradients");
+    command.add_flag("--shaped-links", arguments.shapesLinks,
+        "Measure the runs one at a time on real TCP links that the kernel limits, as run "
+        "--shaped-links does");
     addValue(command, "--target", arguments.target,
         "Also report the rounds and the time until a run reaches test_accuracy=A or, with "
         "eager-SGD and plain SGD, squared_gradient_norm=N",

@@ -3,6 +3,8 @@
 
 #include "app/ringside-cli/messages.h"
 #include "app/ringside-cli/missing_stragglers.h"
+#include "app/ringside-cli/sweep_cells.h"
+#include "app/ringside-cli/sweep_shaping.h"
 #include "engine/advice/layout_text.h"
 #include "engine/results/metric_table.h"
 #include "engine/scenario/architectures.h"
@@ -16,37 +18,6 @@
 namespace ringside {
 
 namespace {
-
-std::string estimateText(
-    const SweepMean& mean, const std::string& column, double factor, int digits) {
-    const auto found = mean.estimates.find(column);
-    if (found == mean.estimates.end())
-        return "";
-    if (digits < 0)
-        digits = found->second.mean < 100 ? 2 : 0;
-    std::string text = fixedText(found->second.mean * factor, digits);
-    if (const auto half = found->second.halfWidth)
-        text += " +- " + fixedText(*half * factor, digits);
-    return text;
-}
-
-std::vector<std::string> axisPaths(const SweepPlan& plan) {
-    std::vector<std::string> paths;
-    paths.reserve(plan.axes.size());
-    for (const SweepAxis& axis : plan.axes)
-        paths.push_back(axis.path);
-    return paths;
-}
-
-std::vector<std::string> joinedCells(
-    std::vector<std::string> first, const std::vector<std::string>& rest) {
-    first.insert(first.end(), rest.begin(), rest.end());
-    return first;
-}
-
-constexpr const char* equationKey
-    = "corrected: the corrected equation.\n"
-      "published: the equation of arXiv 1909.02061, as quoted in reviews or adapted.\n";
 
 std::string equationTable(const SweepPlan& plan, const std::vector<SweepMean>& means) {
     TextTable table(
@@ -69,11 +40,6 @@ std::string equationTable(const SweepPlan& plan, const std::vector<SweepMean>& m
                         fixedText(point.publishedSamplesPerSecond, 0)}));
     }
     return table.text() + equationKey;
-}
-
-std::string reportedText(const SweepPlan& plan, const SweepMean& mean) {
-    const std::optional<double> reported = reportedSpeedup(plan, mean.values);
-    return reported ? fixedText(*reported, 2) : "-";
 }
 
 std::string speedupTable(const SweepPlan& plan, const std::vector<SweepMean>& means) {
@@ -189,9 +155,10 @@ std::string streakTable(const SweepPlan& plan, const std::vector<SweepMean>& mea
 std::string skippedLines(const SweepPlan& plan, const std::vector<SkippedPoint>& skipped) {
     std::string text;
     for (const SkippedPoint& point : skipped)
-        text += "Skipped " + settingsText(plan, point.values) + ". " + point.reason.path + ": "
+        text += "Skipped " + settingsText(plan, point.values) + ". "
+            + (point.shaping.limit ? "Not measurable" : point.reason.path) + ": "
             + sentence(point.reason.sentence) + '\n';
-    if (!skipped.empty()
+    if (std::ranges::any_of(skipped, [](const SkippedPoint& point) { return !point.shaping.limit; })
         && std::ranges::count(plan.axes, "architecture.kind", &SweepAxis::path) > 0)
         text += "All points share one scenario. --architecture KIND adapts it to one of the "
                 "architectures.\n";
@@ -253,7 +220,9 @@ static std::string metricsTable(const SweepPlan& plan, const std::vector<SweepMe
 
 static std::string resultTable(const SweepPlan& plan, const std::vector<SweepMean>& means) {
     if (plan.target)
-        return metricsTable(plan, means);
+        return metricsTable(plan, means) + (plan.shapesLinks ? shapedSweepTable(plan, means) : "");
+    if (plan.shapesLinks && showsPublishedValues(plan))
+        return shapedSweepTable(plan, means);
     if (showsPublishedEquations(plan) && !sweepModel(plan).empty())
         return equationTable(plan, means);
     if (plan.study == eagerPaperSweep)
@@ -268,7 +237,7 @@ static std::string resultTable(const SweepPlan& plan, const std::vector<SweepMea
         return driftTable(plan, means);
     if (plan.study == streakPaperSweep)
         return streakTable(plan, means);
-    std::string text = metricsTable(plan, means);
+    std::string text = plan.shapesLinks ? shapedSweepTable(plan, means) : metricsTable(plan, means);
     std::vector<int> counts;
     counts.reserve(means.size());
     for (const SweepMean& mean : means)

@@ -49,6 +49,41 @@ constexpr const char* modelPlan = R"({
   "repeat": 1, "simulate": true
 })";
 
+// On the built-in data, these layers have the paper's 218,058 parameters, and an epoch has 625
+// batches (the paper: 600). The published ring equation depends on that number.
+constexpr const char* measuredModelPlan = R"({
+  "ringside_sweep": 1,
+  "scenario": { "name": "paper-models-measured",
+    "notes": "The experiment of arXiv 1909.02061 on real TCP links that the kernel limits. The MLP has the paper's gradient size, but other layers, smaller images and a smaller batch. The paper's bandwidth and compute time are unknown; we assume 1 Gbit/s and 20 ms. Each run has five steps, and nothing is fitted.",
+      "cluster": { "latency_s": 1e-6, "compute": { "kind": "fixed", "seconds": 0.02 } },
+      "model": { "layers": [196, 784, 80, 10] },
+      "training": { "batch": 8, "steps": 5 } },
+  "setups": {
+    "1 PS": { "architecture": { "kind": "ps" },
+      "cluster": { "latency_s": 1e-6, "compute": { "kind": "fixed", "seconds": 0.02 } },
+      "model": { "layers": [196, 784, 80, 10] },
+      "training": { "batch": 8, "steps": 5 } },
+    "2 PS": { "architecture": { "kind": "ps", "servers": 2 },
+      "cluster": { "latency_s": 1e-6, "compute": { "kind": "fixed", "seconds": 0.02 } },
+      "model": { "layers": [196, 784, 80, 10] },
+      "training": { "batch": 8, "steps": 5 } },
+    "P2P": { "architecture": { "kind": "p2p" },
+      "cluster": { "latency_s": 1e-6, "compute": { "kind": "fixed", "seconds": 0.02 } },
+      "model": { "layers": [196, 784, 80, 10] },
+      "training": { "batch": 8, "steps": 5 } },
+    "P2P sharded": { "architecture": { "kind": "p2p-sharded" },
+      "cluster": { "latency_s": 1e-6, "compute": { "kind": "fixed", "seconds": 0.02 } },
+      "model": { "layers": [196, 784, 80, 10] },
+      "training": { "batch": 8, "steps": 5 } },
+    "Ring": { "architecture": { "kind": "ring" },
+      "cluster": { "latency_s": 1e-6, "compute": { "kind": "fixed", "seconds": 0.02 } },
+      "model": { "layers": [196, 784, 80, 10] },
+      "training": { "batch": 8, "steps": 5 } } },
+  "vary": { "run.setup": ["1 PS", "2 PS", "P2P", "P2P sharded", "Ring"],
+    "cluster.workers": [1, 2, 3, 4, 5, 6, 7] },
+  "repeat": 1, "shaped_links": true
+})";
+
 constexpr const char* batchPlan = R"({
   "ringside_sweep": 1,
   "scenario": { "name": "mini-batch-falsifier",
@@ -143,6 +178,20 @@ constexpr const char* eagerPlan = R"({
   "vary": { "architecture.kind": ["ring", "eager-solo", "eager-majority"],
     "cluster.stragglers[0].delay_s": [0.2, 0.3, 0.4] },
   "repeat": 3, "simulate": true, "train": true
+})";
+
+constexpr const char* measuredEagerPlan = R"({
+  "ringside_sweep": 1,
+  "scenario": { "name": "paper-eager-measured",
+    "notes": "The hyperplane regression of arXiv 1908.04207 on real TCP links, with the paper's shortest and longest delay. In each step, one random worker of eight is delayed. Each run has 48 steps instead of 768, and the hyperplane has 256 dimensions instead of 8,192.",
+    "cluster": { "workers": 8, "compute": { "kind": "fixed", "seconds": 0.4065 },
+      "stragglers": [{ "kind": "random", "count": 1, "delay_s": 0.2 }] },
+    "model": { "layers": [256, 1], "loss": "mean_squared_error" },
+    "data": { "source": "hyperplane" },
+    "training": { "batch": 256, "epochs": 3, "steps": 48, "learning_rate": 0.05, "evaluate_every_epochs": 3 } },
+  "vary": { "architecture.kind": ["ring", "eager-solo", "eager-majority"],
+    "cluster.stragglers[0].delay_s": [0.2, 0.4] },
+  "repeat": 1, "shaped_links": true
 })";
 
 constexpr const char* accuracyPlan = R"({
@@ -244,6 +293,8 @@ constexpr const char* federatedPlan = R"({
 std::vector<BuiltInSweep> paperSweeps() {
     return {{modelPaperSweep, "Servers, peer to peer or ring? (arXiv 1909.02061)", modelPlan,
                 "samples_per_s"},
+        {measuredModelSweep, "Do the equations hold on real links? (arXiv 1909.02061)",
+            measuredModelPlan, "samples_per_s"},
         {batchPaperSweep, "Is an epoch's communication independent of the batch size?", batchPlan},
         {overlapPaperSweep, "Is overlap the ring's advantage? (arXiv 1909.02061)", overlapPlan},
         {orderPaperSweep, "Does it help to send layers by size?", orderPlan},
@@ -254,6 +305,8 @@ std::vector<BuiltInSweep> paperSweeps() {
         {"paper-asynchronous", "Does the ranking hold without synchronization? (arXiv 1909.02061)",
             asynchronousPlan, "speedup"},
         {eagerPaperSweep, "How much faster is eager-SGD? (arXiv 1908.04207)", eagerPlan, "speedup"},
+        {measuredEagerSweep, "How much faster is eager-SGD on real links? (arXiv 1908.04207)",
+            measuredEagerPlan, "speedup"},
         {accuracyPaperSweep, "Does severe imbalance cost eager-SGD accuracy? (arXiv 1908.04207)",
             accuracyPlan},
         {baselinePaperSweep, "When does eager-SGD beat the asynchronous server? (arXiv 1908.04207)",

@@ -46,7 +46,7 @@ std::optional<double> reportedSpeedup(
         return reportedOnVideos(plan, scenarioAt(plan, values));
     // Delay in seconds and speed-up of solo allreduce: arXiv 1908.04207, Figure 10.
     constexpr std::array reported{std::pair(0.2, 1.50), std::pair(0.3, 1.75), std::pair(0.4, 2.01)};
-    if (plan.study != eagerPaperSweep)
+    if (plan.study != eagerPaperSweep && plan.study != measuredEagerSweep)
         return std::nullopt;
     const Scenario point = scenarioAt(plan, values);
     Scenario paper = builtInBase(eagerPaperSweep);

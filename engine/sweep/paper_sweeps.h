@@ -15,18 +15,21 @@ inline constexpr std::string_view modelPaperSweep
     batchPaperSweep = "mini-batch-falsifier", overlapPaperSweep = "paper-overlap",
     orderPaperSweep = "paper-send-order", eagerPaperSweep = "paper-eager",
     accuracyPaperSweep = "paper-accuracy", baselinePaperSweep = "paper-baselines",
-    streakPaperSweep = "paper-streaks", driftPaperSweep = "paper-drift";
+    streakPaperSweep = "paper-streaks", driftPaperSweep = "paper-drift",
+    measuredModelSweep = "paper-models-measured", measuredEagerSweep = "paper-eager-measured";
 std::vector<BuiltInSweep> paperSweeps();
 
 inline constexpr std::string_view stragglerDelayPath = "cluster.stragglers[0].delay_s";
 
 /// Whether the sweep's results are shown beside the equations of arXiv 1909.02061.
 inline bool showsPublishedEquations(const SweepPlan& plan) {
-    return plan.study == modelPaperSweep || plan.study == batchPaperSweep;
+    return plan.study == modelPaperSweep || plan.study == batchPaperSweep
+        || plan.study == measuredModelSweep;
 }
 
 inline bool showsReportedSpeedups(const SweepPlan& plan) {
-    return plan.study == eagerPaperSweep || plan.study == baselinePaperSweep;
+    return plan.study == eagerPaperSweep || plan.study == baselinePaperSweep
+        || plan.study == measuredEagerSweep;
 }
 
 inline bool showsPublishedValues(const SweepPlan& plan) {

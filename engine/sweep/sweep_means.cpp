@@ -46,10 +46,26 @@ BySeed SweepMean::bySeed(const std::string& column) const {
     return found;
 }
 
+double SweepMean::meanOf(const std::string& column) const {
+    const auto found = estimates.find(column);
+    return found == estimates.end() ? NAN : found->second.mean;
+}
+
+bool SweepMean::hadBusyHost() const {
+    return meanOf(hostBusyColumn) > 0;
+}
+
+bool SweepMean::includesStartUp() const {
+    return bySeed(shapedModelColumn).size() < bySeed(slowdownColumn).size();
+}
+
 std::vector<SweepMean> sweepMeans(
     const SweepPlan& plan, const std::map<int, std::vector<std::string>>& rows) {
     const std::vector<std::string> columns = sweepColumns(plan);
     const std::size_t outcome = columnOf(columns, "outcome");
+    std::vector<std::string> averaged = sweepMeanColumns();
+    if (plan.shapesLinks)
+        averaged.insert(averaged.end(), {slowdownColumn, shapedModelColumn, hostBusyColumn});
     std::map<std::size_t, SweepMean> groups;
     for (const auto& [number, row] : rows) {
         const auto first = row.begin() + 2;
@@ -65,7 +81,7 @@ std::vector<SweepMean> sweepMeans(
              rest /= plan.axes[axis].values.size())
             mean.values[axis] = plan.axes[axis].values[rest % plan.axes[axis].values.size()];
         mean.repeats.push_back(static_cast<std::uint64_t>(numberOf(row[1]).value_or(number)));
-        for (const std::string& name : sweepMeanColumns())
+        for (const std::string& name : averaged)
             mean.samples[name].push_back(numberOf(row[columnOf(columns, name)]).value_or(NAN));
     }
     std::vector<SweepMean> means;
@@ -85,7 +101,7 @@ std::vector<SweepMean> sweepMeans(
                 mean.estimates[name] = estimateOf(known);
         }
         const Scenario scenario = scenarioAt(plan, mean.values);
-        mean.deterministicTiming = hasDeterministicTiming(scenario);
+        mean.deterministicTiming = !plan.shapesLinks && hasDeterministicTiming(scenario);
         mean.globalBatch = globalBatch(scenario);
         mean.exceedsMemory = memoryExcess(scenario).has_value();
     }

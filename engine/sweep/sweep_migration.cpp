@@ -90,7 +90,8 @@ std::optional<CsvLine> migratedRow(const CsvLine& header, const CsvLine& row, co
     const Scenario scenario = scenarioAt(plan, valuesAt(plan, *place));
     if (!cells.contains("samples_processed"))
         recountSamples(cells, scenario, folder);
-    if (cells["kind"] == "measured" && kindOfProcesses(scenario) == RunKind::Emulated)
+    if (cells["kind"] == "measured" && !plan.shapesLinks
+        && kindOfProcesses(scenario) == RunKind::Emulated)
         cells["kind"] = "emulated"; // the first release had one name for both
 
     CsvLine migrated = sweepColumns(plan);

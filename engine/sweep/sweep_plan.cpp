@@ -17,6 +17,7 @@
 #include "engine/scenario/schema/settings.h"
 #include "engine/scenario/validation/split_validation.h"
 #include "engine/scenario/validation/unused_settings.h"
+#include "engine/sweep/shaped_sweep.h"
 #include "engine/sweep/sweep_input.h"
 
 #include <algorithm>
@@ -344,6 +345,8 @@ std::vector<SweepPoint> sweepPoints(const SweepPlan& plan, std::vector<SkippedPo
     }
     if (points.empty())
         scenarioAt(plan, valuesAt(plan, 0)); // throws the first point's errors
+    if (plan.shapesLinks)
+        keepShapeablePoints(plan, points, skipped);
     const std::size_t valid = points.size();
     points.reserve(valid * static_cast<std::size_t>(plan.repeats));
     for (int repeat = 2; repeat <= plan.repeats; ++repeat)

@@ -3,6 +3,7 @@
 
 #include "engine/results/training_target.h"
 #include "engine/scenario/scenario.h"
+#include "engine/shaping/shaping_plan.h"
 
 #include <map>
 #include <optional>
@@ -55,6 +56,7 @@ struct SweepPlan {
     bool adapts = false;
     /// The built-in sweep whose question, tables and published values it shows; may be empty.
     std::string study = {};
+    bool shapesLinks = false; ///< every run is measured on shaped links
 };
 
 /// Reads "test_accuracy" or "squared_gradient_norm" with its value as typed. Throws ScenarioError.
@@ -87,11 +89,13 @@ struct SweepPoint {
     std::string file; ///< name of its run file: "run-0007.ringside"
     bool simulate = false;
     bool train = false; ///< simulated with the real gradients
+    double shapedWallSeconds = 0; ///< expected duration of training on shaped links
 };
-/// A grid point whose values contradict each other or the base.
+/// A grid point whose values contradict each other or the base, or exceed a ShapingLimit.
 struct SkippedPoint {
     std::vector<std::string> values;
     Fault reason;
+    ShapingPlan shaping = {};
 };
 /// All runs, seed by seed over the whole grid: a sweep that still grows shows all of its grid, and
 /// more repeats come behind the old ones. Invalid grid points go to `skipped` and keep their
@@ -106,7 +110,7 @@ std::string sweepText(const SweepPlan&);
 /// Reads what sweepText() wrote, or a sweep written by hand: {"ringside_sweep": 1, "scenario":
 /// {...} or a built-in name, "vary": {PATH: [...]}, "repeat": n, "simulate": false, "train":
 /// false, "looks": n, "setups": {NAME: {...}}, "steady_state": false, "target": {NAME: value},
-/// "evaluate_by_steps": false, "adapt": false}.
+/// "evaluate_by_steps": false, "adapt": false, "shaped_links": false}.
 /// Throws ScenarioError.
 SweepPlan sweepFromText(std::string_view text);
 

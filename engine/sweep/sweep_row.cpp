@@ -112,6 +112,27 @@ void addTarget(std::vector<std::string>& row, const SweepPlan& plan, const RunRe
     row.push_back(reached ? decimal(reached->at.seconds()) : "");
 }
 
+/// A run on shaped links has few steps, so its rates are those after start-up.
+RunMetrics rowMetrics(const RunResult& result) {
+    RunMetrics metrics = runMetrics(result);
+    if (result.run.shapedEpochS > 0 && metrics.wholeEpochSeconds > 0) {
+        const double ratio = result.run.shapedEpochS / metrics.wholeEpochSeconds;
+        metrics.wholeEpochSeconds = result.run.shapedEpochS;
+        metrics.epochSeconds *= ratio;
+        metrics.stepSeconds *= ratio;
+        metrics.samplesPerSecond /= ratio;
+    }
+    return metrics;
+}
+
+void addShaping(std::vector<std::string>& row, const RunRow& run) {
+    if (!run.hasShapedLinks())
+        return row.resize(row.size() + 3);
+    row.push_back(decimal(run.shapingSlowdown));
+    row.push_back(run.shapedEpochS > 0 ? decimal(run.shapedModelEpochS) : "");
+    row.emplace_back(run.hostBusy ? "1" : "0");
+}
+
 } // namespace
 
 std::vector<std::string> sweepColumns(const SweepPlan& plan) {
@@ -124,15 +145,15 @@ std::vector<std::string> sweepColumns(const SweepPlan& plan) {
     columns.emplace_back("wait_bubble_s"); // last, so that no earlier column moves
     columns.insert(columns.end(),
         {"wait_compute_s", lateStreakColumn, stalenessColumn, "tokens_per_s", "memory_verdict",
-            neverAppliedColumn, driftColumn, safeDriftColumn, targetRoundsColumn,
-            targetTimeColumn});
+            neverAppliedColumn, driftColumn, safeDriftColumn, targetRoundsColumn, targetTimeColumn,
+            slowdownColumn, shapedModelColumn, hostBusyColumn});
     return columns;
 }
 
 std::vector<std::string> sweepRow(
     const SweepPlan& plan, const SweepPoint& point, const RunResult& result) {
     const Scenario& scenario = point.scenario;
-    const RunMetrics metrics = runMetrics(result);
+    const RunMetrics metrics = rowMetrics(result);
     std::vector<std::string> row{std::to_string(point.number), std::to_string(point.repeat)};
     row.insert(row.end(), point.values.begin(), point.values.end());
     row.emplace_back(outcomeIds[static_cast<std::size_t>(result.end.outcome)]);
@@ -171,6 +192,7 @@ std::vector<std::string> sweepRow(
     row.emplace_back(memoryVerdictId(scenario));
     addEagerResults(row, result);
     addTarget(row, plan, result);
+    addShaping(row, result.run);
     return row;
 }
 

@@ -60,7 +60,7 @@ void addRatios(std::vector<SweepMean>& means, std::size_t axis, const std::strin
                 ratios.push_back(NAN);
             else
                 ratios.push_back(
-                    measure == "whole_epoch_s" ? other->second / own : own / other->second);
+                    measure.ends_with("_epoch_s") ? other->second / own : own / other->second);
         }
         mean.samples[column] = std::move(ratios);
     }
@@ -77,6 +77,8 @@ void addSpeedups(const SweepPlan& plan, std::vector<SweepMean>& means) {
             addRatios(means, *kinds, first, speedupColumn,
                 supports(plan.base, Capability::Epochs) ? "whole_epoch_s" : "samples_per_s");
         addRatios(means, *kinds, first, sampleSpeedupColumn, "samples_per_s");
+        if (plan.shapesLinks)
+            addRatios(means, *kinds, first, modelSpeedupColumn, shapedModelColumn);
     }
     if (const auto workers = axisIndex(plan, "cluster.workers"))
         for (const char* column : {workerSpeedupColumn, speedupColumn})

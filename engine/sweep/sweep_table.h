@@ -67,6 +67,9 @@ struct SweepMean {
     bool exceedsMemory = false; ///< real GPUs could not run it
     int runs() const { return static_cast<int>(repeats.size()); }
     BySeed bySeed(const std::string& column) const;
+    double meanOf(const std::string& column) const; ///< NaN if unknown
+    bool hadBusyHost() const; ///< during any run on shaped links
+    bool includesStartUp() const; ///< a run on shaped links gave no steady rate
 };
 /// Estimates that are not columns of sweep-means.csv. A sweep that varies the architecture has the
 /// epoch time of its first architecture over each point's, and the same for the time per sample.
@@ -83,6 +86,12 @@ inline constexpr const char *neverAppliedColumn = "never_applied_share",
 /// Until SweepPlan::target was reached.
 inline constexpr const char *targetRoundsColumn = "rounds_to_target",
                             *targetTimeColumn = "time_to_target_s";
+/// Of runs on shaped links, as in RunRow. They have estimates, but are not in sweep-means.csv.
+inline constexpr const char *slowdownColumn = "shaping_slowdown",
+                            *shapedModelColumn = "shaped_model_epoch_s",
+                            *hostBusyColumn = "host_busy";
+/// An estimate: the speed-up over the first architecture according to shapedModelColumn.
+inline constexpr const char* modelSpeedupColumn = "model_speedup";
 
 /// The mean share of gradients that were never applied; none if it is not worth a mention.
 std::optional<double> notableUnapplied(const SweepMean&);

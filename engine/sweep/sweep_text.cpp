@@ -23,9 +23,9 @@ using nlohmann::ordered_json;
 namespace {
 
 constexpr int mostRepeats = 10'000;
-constexpr std::array<std::string_view, 14> fieldNames{"ringside_sweep", "scenario", "vary",
+constexpr std::array<std::string_view, 15> fieldNames{"ringside_sweep", "scenario", "vary",
     "repeat", "simulate", "train", "looks", "setups", "steady_state", "move_stragglers", "target",
-    "evaluate_by_steps", "adapt", "study"};
+    "evaluate_by_steps", "adapt", "study", "shaped_links"};
 constexpr std::array<std::string_view, 2> targetNames{"test_accuracy", "squared_gradient_norm"};
 
 bool variesWorkers(const SweepPlan& plan) {
@@ -134,6 +134,8 @@ std::string sweepText(const SweepPlan& plan) {
     out["simulate"] = plan.simulate;
     if (plan.train)
         out["train"] = true;
+    if (plan.shapesLinks)
+        out["shaped_links"] = true;
     if (plan.steadyState)
         out["steady_state"] = true;
     if (plan.movesStragglers && variesWorkers(plan))
@@ -190,6 +192,7 @@ SweepPlan sweepFromText(std::string_view text) {
     }
     plan.simulate = switchIn(value, "simulate");
     plan.train = switchIn(value, "train");
+    plan.shapesLinks = switchIn(value, "shaped_links");
     plan.steadyState = switchIn(value, "steady_state");
     plan.evaluatesBySteps = switchIn(value, "evaluate_by_steps");
     const ordered_json study = value.value("study", ordered_json(impliedStudy(plan.base)));

@@ -40,6 +40,8 @@ double roughWallSeconds(const SweepPoint& point) {
     if (point.simulate)
         return 0.02 + steps * messagesOfStep(scenario) * simulatedMessage
             + (point.train ? gradients : 0);
+    if (point.shapedWallSeconds > 0)
+        return start + scenario.cluster.workers * perWorker + point.shapedWallSeconds;
     return start + scenario.cluster.workers * perWorker
         + steps * messagesOfStep(scenario) * perMessage + gradients;
 }

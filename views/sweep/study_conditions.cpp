@@ -53,6 +53,8 @@ QString skippedNote(const SweepResults& results) {
     GridPoints points;
     QStringList fields;
     for (const SkippedPoint& point : results.skipped) {
+        if (point.shaping.limit)
+            continue;
         points.insert(point.values);
         fields << nameInSentence(sweepFieldName(point.reason.path));
     }
@@ -62,6 +64,38 @@ QString skippedNote(const SweepResults& results) {
         ? QString()
         : StudyConditionsText::tr("Skipped because of invalid settings (%1): %2.")
               .arg(fields.join(QStringLiteral(", ")), pointsPhrase(results.plan, points));
+}
+
+QStringList shapingNotes(const SweepResults& results) {
+    GridPoints limited, busy, unsteady;
+    for (const SkippedPoint& point : results.skipped)
+        if (point.shaping.limit)
+            limited.insert(point.values);
+    double slowdown = 1;
+    for (const SweepMean& mean : results.means) {
+        limited.erase(mean.values); // a faster computer may have run it
+        slowdown = std::fmax(slowdown, mean.meanOf(slowdownColumn));
+        if (mean.hadBusyHost())
+            busy.insert(mean.values);
+        if (mean.includesStartUp())
+            unsteady.insert(mean.values);
+    }
+    QStringList notes;
+    if (slowdown > 1)
+        notes << StudyConditionsText::tr("Links and computation were slowed down by a factor of up "
+                                         "to %1; times are divided by each run's factor.")
+                     .arg(std::lround(slowdown));
+    const auto add = [&](const QString& text, const GridPoints& points) {
+        if (!points.empty())
+            notes << text.arg(points.size() == placesOf(results.plan)
+                    ? StudyConditionsText::tr("all configurations")
+                    : pointsPhrase(results.plan, points));
+    };
+    add(StudyConditionsText::tr("Not measurable on shaped links: %1."), limited);
+    add(StudyConditionsText::tr("Measured while the computer was busy: %1."), busy);
+    add(StudyConditionsText::tr("Too short or disturbed, so the times include start-up: %1."),
+        unsteady);
+    return notes;
 }
 
 QString failedNote(const SweepResults& results, bool diverged) {
@@ -151,6 +185,7 @@ static QString targetNote(const SweepResults& results) {
 QStringList studyCaveats(const SweepResults& results) {
     QStringList sentences{idleFieldsText(results.plan), skippedNote(results),
         failedNote(results, true), failedNote(results, false), missingRunsNote(results)};
+    sentences << shapingNotes(results);
     if (variesBatchAtFixedTime(results.plan))
         sentences << StudyConditionsText::tr(
             "Every batch size has the same compute time per batch.");

@@ -22,6 +22,7 @@
 
 #include <algorithm>
 #include <array>
+#include <cmath>
 #include <map>
 
 namespace ringside {
@@ -149,7 +150,8 @@ public:
         constexpr std::array styles{Qt::SolidLine, Qt::DashLine, Qt::DotLine, Qt::CustomDashLine,
             Qt::DashDotLine, Qt::DashDotDotLine};
         FigureSeries model = modelOf(line);
-        model.line = showsPublishedEquations(m_results.plan)
+        model.line
+            = showsPublishedEquations(m_results.plan) || m_results.plan.study == measuredEagerSweep
             ? Qt::DashLine
             : styles[1 + place % (styles.size() - 1)];
         FigureSeries dots;
@@ -187,7 +189,8 @@ public:
         FigureSeries series{
             .name = SweepChartText::tr("%1, ideal").arg(line.name), .width = 1, .strength = 0.7};
         const ModelCurve* curve = curveOf(line);
-        if (!curve || m_baselineWorkers)
+        // Beside measurements, it would hide the published curve of the ring.
+        if (!curve || m_baselineWorkers || m_results.plan.shapesLinks)
             return series;
         const Scenario scenario = scenarioAt(m_results.plan, line.points.front()->values);
         if (scenario.cluster.compute.kind == ComputeKind::Measured)
@@ -337,6 +340,24 @@ private:
         return points;
     }
 
+    /// The simulation of each run on shaped links, along a field without a model curve.
+    QList<QPointF> modelAtShapedRuns(const SweepLine& line) const {
+        QList<QPointF> points;
+        if (!m_scale || isCategorical() || m_baselineWorkers)
+            return points;
+        for (const SweepMean* mean : line.points) {
+            const double ratio = mean->meanOf(shapedModelColumn) / mean->meanOf("whole_epoch_s");
+            const double value = m_result == speedupColumn ? mean->meanOf(modelSpeedupColumn)
+                : m_result == "whole_epoch_s" || m_result == "step_s"
+                ? mean->meanOf(m_result) * ratio
+                : NAN;
+            if (std::isfinite(value))
+                points << QPointF(positionOf(*mean), sweepColumnFactor(m_result) * value);
+        }
+        std::ranges::sort(points, {}, &QPointF::x);
+        return points;
+    }
+
     /// The equations or the speed-ups of the paper that the sweep repeats.
     FigureSeries publishedOf(const SweepLine& line) const {
         FigureSeries series{.name = SweepChartText::tr("%1, published").arg(line.name),
@@ -372,6 +393,8 @@ private:
             .width = 1.5,
             .points = equationAtRuns(line, "corrected_epoch_s")};
         const ModelCurve* curve = curveOf(line);
+        if (!curve && !showsPublishedEquations(m_results.plan))
+            series.points = modelAtShapedRuns(line);
         if (!curve)
             return series;
         double unit = 1;
@@ -551,7 +574,8 @@ std::string usualResult(const SweepPlan& plan) {
         return std::string(sweep->result);
     if (plan.target)
         return targetTimeColumn;
-    return usualField(plan) == "cluster.workers" || !learns ? "whole_epoch_s" : "test_accuracy";
+    return usualField(plan) == "cluster.workers" || !learns || plan.shapesLinks ? "whole_epoch_s"
+                                                                                : "test_accuracy";
 }
 
 const std::vector<std::string>& sweepResultColumns() {

@@ -68,7 +68,9 @@ QStringList runStamps(const SweepResults& results) {
     QStringList stamps;
     for (const auto& [number, row] : results.rows) {
         seeds.insert(QString::fromStdString(results.cell(row, "seed")).toULongLong());
-        stamps << sweepValueText(std::string(runKindPath), results.cell(row, "kind"));
+        stamps << (results.plan.shapesLinks
+                ? howItRuns(results.plan)
+                : sweepValueText(std::string(runKindPath), results.cell(row, "kind")));
     }
     stamps.removeDuplicates();
     if (stamps.size() > 1) // the legend tells them apart

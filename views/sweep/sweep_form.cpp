@@ -187,6 +187,7 @@ SweepPlan SweepForm::written() const {
     if (m_loaded) {
         plan.target = m_loaded->target;
         plan.study = m_loaded->study;
+        plan.shapesLinks = m_loaded->shapesLinks;
         plan.evaluatesBySteps = m_loaded->evaluatesBySteps;
     } else {
         plan.base = sharedBase(plan);
@@ -205,7 +206,8 @@ void SweepForm::check() {
             ? tr("Based on the current scenario:")
             : tr("Based on the scenario %1:").arg(QString::fromStdString(m_base.name)));
     try {
-        const SweepPlan plan = written();
+        SweepPlan plan = written();
+        plan.shapesLinks = false; // withRunSource() decides that
         if (plan.axes.empty())
             throw ScenarioError("", tr("Choose a field to vary, and its values.").toStdString());
         std::vector<SkippedPoint> skipped;

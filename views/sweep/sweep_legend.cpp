@@ -64,7 +64,8 @@ QString runsText(const SweepResults& results) {
 QString modelSourceText(const SweepResults& results) {
     if (showsPublishedEquations(results.plan))
         return SweepLegendText::tr("dashed lines: corrected equations");
-    return std::ranges::none_of(*results.model | std::views::values, &ModelCurve::simulated)
+    return !results.plan.shapesLinks
+            && std::ranges::none_of(*results.model | std::views::values, &ModelCurve::simulated)
         ? SweepLegendText::tr("lines: predicted by the performance model")
         : SweepLegendText::tr(
             "lines: predicted by the performance model, which simulates where it has no formula");

@@ -28,6 +28,8 @@ QString wallTimeText(const WallTime& time) {
 SweepPlan withRunSource(SweepPlan plan, RunSource source) {
     plan.simulate = source != RunSource::Processes || !supports(plan.base, Capability::Training);
     plan.train = source == RunSource::Simulated && supports(plan.base, Capability::Training);
+    if (plan.simulate && std::exchange(plan.shapesLinks, false) && !plan.study.empty())
+        plan.study = plan.base.name = plan.base.notes = ""; // they describe a measurement
     return plan;
 }
 
@@ -41,6 +43,10 @@ QString sweepSizeText(const SweepPlan& plan) {
     try {
         SweepResults none;
         none.setPlan(plan);
+        if (plan.shapesLinks)
+            return SweepRunner::tr("Runs on shaped links: %1, taking about %2")
+                .arg(none.runs)
+                .arg(roughText(none.roughSeconds(false)));
         return SweepRunner::tr("%n run(s), taking %1", nullptr, int(none.runs))
             .arg(wallTimeText(wallTimeHere(none.roughSeconds(false), {})));
     } catch (const Error& error) {
@@ -295,6 +301,8 @@ RunsSoFar SweepRunner::pace() const {
 }
 
 QString SweepRunner::timeLeftText(int more) const {
+    if (m_results.plan.shapesLinks) // the links set the pace, not the processors
+        return tr("about %1").arg(roughText(m_results.roughSeconds(false, more)));
     return wallTimeText(wallTimeHere(m_results.roughSeconds(false, more), pace()));
 }
 

@@ -370,6 +370,8 @@ QString gridPhrase(const SweepPlan& plan) {
 QString howItRuns(const SweepPlan& plan) {
     if (std::ranges::find(plan.axes, runKindPath, &SweepAxis::path) != plan.axes.end())
         return SweepText::tr("processes and simulator");
+    if (plan.shapesLinks)
+        return SweepText::tr("measured on shaped links");
     return plan.simulate ? SweepText::tr("simulated") : SweepText::tr("real processes");
 }
 
