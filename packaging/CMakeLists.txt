@@ -43,7 +43,7 @@ set(CPACK_DEBIAN_PACKAGE_SHLIBDEPS ON)
 # Our own library is private to the package; the search for dependencies must find it all the same.
 set(CPACK_DEBIAN_PACKAGE_SHLIBDEPS_PRIVATE_DIRS ${CMAKE_BINARY_DIR}/lib/ringside)
 # Loaded at run time, so the search for dependencies does not see them.
-set(CPACK_DEBIAN_PACKAGE_DEPENDS "qt6-qpa-plugins, qt6-svg-plugins | libqt6svg6 (<< 6.5)")
+set(CPACK_DEBIAN_PACKAGE_DEPENDS "qt6-qpa-plugins, qt6-svg-plugins | libqt6svg6 (<< 6.5), iproute2")
 set(CPACK_DEBIAN_PACKAGE_RECOMMENDS "qt6-wayland, qt6-translations-l10n, fonts-noto-core | fonts-dejavu-core, dataset-fashion-mnist")
 set(CPACK_DEBIAN_PACKAGE_SUGGESTS "bubblewrap, ffmpeg, python3-numpy, sqlite3")
 set(CPACK_PACKAGE_DESCRIPTION_SUMMARY "watch distributed training happen, message by message")

@@ -62,6 +62,9 @@ unset XDG_DATA_HOME XDG_CONFIG_HOME XDG_CACHE_HOME WAYLAND_DISPLAY
 mkdir -p "$HOME" && mkdir -m 700 "$XDG_RUNTIME_DIR"
 cd "$HOME"
 ringside-cli run first-run --set training.epochs=1 --record run.ringside >/dev/null || fail "the test run failed"
+if unshare --user --map-root-user --net true 2>/dev/null; then
+    ringside-cli run first-run --shaped-links --set steps=4 --record shaped.ringside >/dev/null || fail "shaped links do not work"
+fi
 kind=$(gio info -a standard::content-type run.ringside | sed -n 's/.*content-type: //p')
 [ "$kind" = application/x-ringside-run ] || fail "the run file has the wrong MIME type: $kind"
 

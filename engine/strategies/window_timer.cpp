@@ -18,7 +18,8 @@ Tag windowClosed(Step round) {
 
 WindowTimer::WindowTimer(Node& node, const Scenario& scenario, const RunPlan& plan)
     : m_node(node)
-    , m_isOn(scenario.architecture.activationWindow && scenario.cluster.emulate) {
+    , m_isOn(scenario.architecture.activationWindow && scenario.cluster.emulate)
+    , m_usesWallClock(plan.native) {
     if (m_isOn)
         m_normal.ps = localStepCount(scenario.architecture)
             * normalGradientTime(scenario, plan.measuredSeconds, node.rank()).ps;
@@ -54,7 +55,9 @@ Task<> WindowTimer::passed(Step round) {
     const Time now = m_node.now();
     if (!m_isOn || m_finishedRound >= round)
         co_return;
-    if (!m_gradient) // the previous result may have arrived just now, so that one is about to begin
+    // The previous result may have arrived just now, so that a gradient is about to begin. A
+    // process that wakes up late may also have a finished gradient that it has not yet noticed.
+    if (!m_gradient || (m_usesWallClock && m_gradient->normalEnd < now))
         co_await closedBy(round, now);
     if (!m_gradient || m_gradient->round != round || m_gradient->normalEnd < now)
         co_return;

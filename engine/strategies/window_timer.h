@@ -41,7 +41,7 @@ private:
     Task<> closedBy(Step round, Time deadline);
 
     Node& m_node;
-    bool m_isOn;
+    bool m_isOn, m_usesWallClock;
     Time m_normal;
     std::vector<std::pair<Time, Time>> m_lengths; ///< start and length, by start
     std::optional<Gradient> m_gradient;

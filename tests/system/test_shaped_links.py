@@ -1,0 +1,156 @@
+#!/usr/bin/env python3
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""run --shaped-links: what it trains, what it refuses, and what it leaves behind. No test asserts a time."""
+
+import contextlib
+import json
+import os
+import shutil
+import signal
+import subprocess
+import tempfile
+import time
+import unittest
+import uuid
+from pathlib import Path
+
+CLI = os.environ["RINGSIDE_CLI"]
+TC = shutil.which("tc", path=os.environ["PATH"] + ":/usr/sbin:/sbin")
+CAN_SHAPE = TC and not subprocess.run(
+    f"unshare -Urnm {TC} qdisc add dev lo root tbf rate 1mbit burst 2k limit 2k",
+    shell=True, capture_output=True, check=False).returncode
+RUN = "run first-run --shaped-links"
+
+
+class Case(unittest.TestCase):
+    def setUp(self):
+        folder = tempfile.TemporaryDirectory()
+        self.addCleanup(folder.cleanup)
+        self.folder = Path(folder.name)
+        self.mark = uuid.uuid4().hex
+        self.options = {"cwd": self.folder, "text": True, "env": {**os.environ, "MARK": self.mark}}
+
+    def cli(self, command, code=0, prefix=()):
+        done = subprocess.run([*prefix, CLI, *command.split()], capture_output=True, check=False, **self.options)
+        self.assertEqual(done.returncode, code, done.stderr)
+        return done
+
+    def json(self, command):
+        return json.loads(self.cli(command + " --json").stdout)
+
+    def assert_refused(self, command, cause, code=2, prefix=()):
+        self.assertRegex(self.cli(command, code, prefix).stderr, cause)
+        self.assertEqual(list(self.folder.glob("*.ringside")), [])
+
+
+class Limits(Case):
+    def test_each_limit_is_named(self):
+        for arguments, cause in {
+            "resnet-50": "trained MLP",
+            "measured": "stated bandwidth",
+            "first-run --set workers=17": "at most 16 workers",
+            "first-run --set latency_s=0.005": r"latency.* 5\d % of the predicted step",
+            "first-run --set workers=8 --architecture hierarchical": "racks",
+            "first-run --set epochs=1000": "minutes.*steps",
+            "first-run --set layers=[196,1,10] --set cluster.bandwidth_bits_per_s=1e5": "too small",
+            'first-run --set faults=[{"do":"kill","node":"w1","at":{"step":2}}]': "planned faults",
+            "first-run --machines 2": "excludes",
+        }.items():
+            with self.subTest(arguments):
+                self.assert_refused(f"run {arguments} --shaped-links", cause)
+
+
+@unittest.skipUnless(CAN_SHAPE, "needs tc and user namespaces")
+class Shaping(Case):
+    def processes(self):
+        found = []
+        for process in Path("/proc").glob("[0-9]*"):
+            with contextlib.suppress(OSError):
+                if self.mark.encode() in (process / "environ").read_bytes():
+                    found.append(process)
+        return found
+
+    def assert_nothing_is_left(self):
+        for _ in range(600):
+            if not self.processes():
+                break
+            time.sleep(0.05)
+        self.assertEqual(self.processes(), [])
+
+    def start(self, arguments=""):
+        run = self.enterContext(subprocess.Popen([CLI, *f"{RUN} --control {arguments}".split()], stdin=subprocess.PIPE,
+                                                 stdout=subprocess.PIPE, stderr=subprocess.DEVNULL, **self.options))
+        self.addCleanup(run.kill)
+        return run
+
+    def start_training(self, arguments=""):
+        run = self.start(arguments)
+        self.assertTrue(any('"running"' in line for line in run.stdout))
+        return run
+
+    def test_it_trains_the_stated_scenario(self):
+        for kind in ("ring", "ps"):
+            setup = f"first-run --architecture {kind} --set steps=4 --set workers=2"
+            shaped = self.json(f"run {setup} --shaped-links --record {kind}.ringside")
+            simulated = self.json(f"simulate {setup} --train")
+            self.assertEqual(shaped["kind"], "measured")
+            self.assertEqual(shaped["scenario"], simulated["scenario"])
+            self.assertEqual(shaped["weights_sha256"], simulated["weights_sha256"])
+            self.assertEqual(shaped["time_dilation"], 1)
+            self.assertNotIn("shaped_links", simulated)
+            links = shaped["shaped_links"]
+            self.assertGreater(links["slowdown"], 1)
+            self.assertNotEqual(links["epoch_s"], links["model_epoch_s"])
+            self.assertIn(f"slowed down {links['slowdown']:.0f} times", self.cli(f"inspect {kind}.ringside").stdout)
+
+    def test_the_model_of_a_few_steps_is_the_closed_form(self):
+        links = self.json(f"{RUN} --set steps=3")["shaped_links"]
+        bits = 32 * (197 * 64 + 65 * 10)
+        self.assertAlmostEqual(links["model_epoch_s"], 50 * (0.02 + 6 * (1e-4 + bits / 4 / 1e8)), delta=1e-3)
+
+    def test_each_node_has_its_own_network_and_rate(self):
+        run = self.start_training('--record r.ringside --set cluster.nodes=[{"node":"w1","bandwidth_bits_per_s":5e7}]')
+        nodes = [one for one in self.processes() if one.name != str(run.pid)]
+        self.assertEqual(len({os.readlink(one / "ns/net") for one in [*nodes, Path("/proc/self")]}), 5)
+        rates = []
+        for node in nodes:
+            self.assertEqual(len((node / "net/route").read_text().splitlines()), 2, "a heading and the switch")
+            queue = subprocess.check_output(
+                f"nsenter -t {node.name} -U -n --preserve-credentials {TC} -json qdisc show dev eth0".split())
+            rates.append(8 * json.loads(queue)[0]["options"]["rate"])
+        run.communicate('{"do":"stop"}\n')
+        slowdown = self.json("inspect r.ringside")["shaped_links"]["slowdown"]
+        self.assertEqual(sorted(round(rate * slowdown / 1e6) for rate in rates), [50, 100, 100, 100])
+
+    def test_stop_keeps_the_run_but_claims_no_result(self):
+        run = self.start_training("--record r.ringside")
+        run.communicate('{"do":"stop"}\n')
+        self.assertEqual(run.returncode, 130)
+        self.assertIsNone(self.json("inspect r.ringside")["shaped_links"]["epoch_s"])
+        self.assert_nothing_is_left()
+
+    def test_a_kill_at_any_moment_leaves_nothing(self):
+        """Only a process or a mount can keep a namespace alive."""
+        mounts = Path("/proc/self/mounts").read_text().count("nsfs")
+        for delay in (0.01, 0.02, 0.04, 0.06, 0.1, 0.15, 0.25, None):
+            run = self.start() if delay else self.start_training()
+            time.sleep(delay or 0)
+            if not delay:
+                self.assertEqual(len(self.processes()), 5)
+            run.send_signal(signal.SIGKILL)
+            self.assert_nothing_is_left()
+        self.assertEqual(Path("/proc/self/mounts").read_text().count("nsfs"), mounts)
+
+    def test_a_system_without_shaping_is_named(self):
+        for setup, cause in {
+            "echo 0 >/proc/sys/user/max_user_namespaces": "forbids.*namespaces.*`measured`",
+            "echo 2 >/proc/sys/user/max_net_namespaces": "forbids.*namespaces",
+            f"touch empty && mount --bind empty {TC}": "program tc.*iproute2",
+            f"mount --bind /bin/false {TC}": "could not set up.*tc",
+        }.items():
+            with self.subTest(setup):  # each takes effect only in the test's own namespaces
+                self.assert_refused(RUN, cause, 1, ["unshare", "-Urm", "sh", "-c", setup + ' && exec "$@"', "sh"])
+
+
+if __name__ == "__main__":
+    unittest.main()
