@@ -35,7 +35,6 @@ Scenario withSteps(Scenario scenario, Step steps) {
 
 Scenario withBandwidthOnly(Scenario scenario) {
     ClusterSettings& cluster = scenario.cluster;
-    // The activation window is derived from the latency, and a shaped run keeps it.
     cluster.latencyS = 1e-9;
     cluster.jitterS = cluster.loss = 0;
     for (NodeOverride& link : cluster.nodes)
@@ -44,6 +43,15 @@ Scenario withBandwidthOnly(Scenario scenario) {
     cluster.machines.clear();
     cluster.allreduceTable.reset();
     return scenario;
+}
+
+/// The time that latency, jitter, loss and racks add. In eager-SGD, any change also alters who is
+/// late, so its rounds are compared without stragglers.
+double omittedSeconds(Scenario scenario, std::int64_t samples) {
+    if (isEager(scenario.architecture.kind))
+        scenario = withoutStragglers(scenario);
+    return std::abs(simulatedSteps(scenario, samples).seconds
+        - simulatedSteps(withBandwidthOnly(scenario), samples).seconds);
 }
 
 std::optional<ShapingLimit> limitOfSettings(const Scenario& scenario) {
@@ -105,8 +113,8 @@ Scenario withMeasuringSteps(Scenario scenario) {
     if (limitOfSettings(scenario))
         return scenario;
     const ArchitectureKind kind = scenario.architecture.kind;
-    const bool isUneven
-        = computeTimesVary(scenario) || (isEager(kind) && withoutStragglers(scenario) != scenario);
+    const bool isUneven = computeTimesVary(scenario) || updatesOnArrival(kind)
+        || (isEager(kind) && withoutStragglers(scenario) != scenario);
     constexpr Step maxSteps = 400;
     Step steps = std::max<Step>(isUneven ? 20 : 8, 3 * localStepCount(scenario.architecture) + 1);
     // A straggler that nobody waits for needs more rounds to finish enough gradients.
@@ -130,8 +138,7 @@ ShapingPlan shapingPlan(const Scenario& scenario) {
     plan.slowdown = slowdownFor(scenario, stated, steps);
     plan.wallSeconds = plan.slowdown * stated.seconds / steps
         * static_cast<double>(totalSteps(scenario, samples));
-    plan.omittedShare = std::abs(
-        1 - simulatedSteps(withBandwidthOnly(shortened), samples).seconds / stated.seconds);
+    plan.omittedShare = omittedSeconds(shortened, samples) / stated.seconds;
     if (plan.omittedShare > maxOmittedShare) {
         plan.limit = ShapingLimit::Network;
     } else if (const double share = packetShare(stated, steps); share > maxOmittedShare) {

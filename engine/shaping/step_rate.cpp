@@ -11,6 +11,7 @@ StepRate::StepRate(const Scenario& scenario, std::int64_t samples)
         static_cast<double>(stepsPerEpoch(scenario, samples)) * wholeEpochFactor(scenario, samples))
     , m_period(static_cast<std::size_t>(localStepCount(scenario.architecture)))
     , m_countsRounds(isEager(scenario.architecture.kind) && !hasSampleEpochs(scenario))
+    , m_settlesSlowly(updatesOnArrival(scenario.architecture.kind))
     , m_starts(static_cast<std::size_t>(scenario.cluster.workers)) { }
 
 void StepRate::step(const StepEvent& event) {
@@ -30,8 +31,9 @@ double StepRate::epochSeconds() const {
         if (starts.size() <= 2 * stride)
             return 0;
         const std::size_t periods = (starts.size() - 1) / stride;
-        rate += static_cast<double>((periods - 1) * m_period)
-            / (starts[periods * stride] - starts[stride]).seconds();
+        const std::size_t first = m_settlesSlowly ? periods / 2 : 1;
+        rate += static_cast<double>((periods - first) * m_period)
+            / (starts[periods * stride] - starts[first * stride]).seconds();
     }
     return m_stepsPerEpoch * static_cast<double>(m_starts.size()) / rate;
 }

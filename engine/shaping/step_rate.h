@@ -25,6 +25,7 @@ private:
     double m_stepsPerEpoch;
     std::size_t m_period;
     bool m_countsRounds;
+    bool m_settlesSlowly; ///< asynchronous workers start together, and only later take turns
     std::vector<std::vector<Time>> m_starts; ///< by worker
 };
 

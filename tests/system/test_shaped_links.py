@@ -53,7 +53,7 @@ class Limits(Case):
             "first-run --set workers=8 --architecture hierarchical": "racks",
             "first-run --set epochs=1000": "minutes.*steps",
             "first-run --set layers=[196,1,10] --set cluster.bandwidth_bits_per_s=1e5": "too small",
-            'first-run --set faults=[{"do":"kill","node":"w1","at":{"step":2}}]': "planned faults",
+            'first-run --set faults=[{"action":"kill","node":"worker-1","at":{"step":2}}]': "planned faults",
             "first-run --machines 2": "excludes",
         }.items():
             with self.subTest(arguments):
@@ -108,8 +108,13 @@ class Shaping(Case):
         bits = 32 * (197 * 64 + 65 * 10)
         self.assertAlmostEqual(links["model_epoch_s"], 50 * (0.02 + 6 * (1e-4 + bits / 4 / 1e8)), delta=1e-3)
 
+    def test_the_activation_window_does_not_count_as_latency(self):
+        slow = '[{"kind":"fixed","worker":1,"factor":4}]'
+        result = self.json(f"{RUN} --architecture eager-majority --set steps=2 --set stragglers={slow}")
+        self.assertEqual(result["outcome"]["state"], "finished")
+
     def test_each_node_has_its_own_network_and_rate(self):
-        run = self.start_training('--record r.ringside --set cluster.nodes=[{"node":"w1","bandwidth_bits_per_s":5e7}]')
+        run = self.start_training('--record r.ringside --set nodes=[{"node":"worker-1","bandwidth_bits_per_s":5e7}]')
         nodes = [one for one in self.processes() if one.name != str(run.pid)]
         self.assertEqual(len({os.readlink(one / "ns/net") for one in [*nodes, Path("/proc/self")]}), 5)
         rates = []
