@@ -1150,6 +1150,14 @@
         <source>Wins when some workers are slow.</source>
         <translation>Gewinnt, wenn Worker langsam sind.</translation>
     </message>
+    <message>
+        <source>The experiment of arXiv 1909.02061 on real TCP links that the kernel limits. The MLP has the paper&apos;s gradient size, but other layers, smaller images and a smaller batch. The paper&apos;s bandwidth and compute time are unknown; we assume 1 Gbit/s and 20 ms. Each run has five steps, and nothing is fitted.</source>
+        <translation>Das Experiment aus arXiv 1909.02061 auf echten TCP-Verbindungen, die der Kernel drosselt. Das MLP hat die Gradientengröße des Artikels, aber andere Schichten, kleinere Bilder und einen kleineren Batch. Bandbreite und Rechenzeit des Artikels sind unbekannt; wir nehmen 1 Gbit/s und 20 ms an. Jeder Lauf hat fünf Schritte, und nichts wird an die Messung angepasst.</translation>
+    </message>
+    <message>
+        <source>The hyperplane regression of arXiv 1908.04207 on real TCP links, with the paper&apos;s shortest and longest delay. In each step, one random worker of eight is delayed. Each run has 48 steps instead of 768, and the hyperplane has 256 dimensions instead of 8,192.</source>
+        <translation>Die Hyperebenen-Regression aus arXiv 1908.04207 auf echten TCP-Verbindungen, mit der kürzesten und der längsten Verzögerung des Artikels. In jedem Schritt wird ein zufälliger von acht Workern verzögert. Jeder Lauf hat 48 statt 768 Schritte, und die Hyperebene hat 256 statt 8.192 Dimensionen.</translation>
+    </message>
 </context>
 <context>
     <name>ChartCatalog</name>
@@ -13157,6 +13165,26 @@
         <source>Failed runs are left out: %1.</source>
         <translation>Fehlgeschlagene Läufe fehlen: %1.</translation>
     </message>
+    <message>
+        <source>Links and computation were slowed down by a factor of up to %1; times are divided by each run&apos;s factor.</source>
+        <translation>Verbindungen und Berechnung wurden um einen Faktor von bis zu %1 verlangsamt; die Zeiten sind durch den Faktor des jeweiligen Laufs geteilt.</translation>
+    </message>
+    <message>
+        <source>all configurations</source>
+        <translation>alle Konfigurationen</translation>
+    </message>
+    <message>
+        <source>Not measurable on shaped links: %1.</source>
+        <translation>Auf gedrosselten Verbindungen nicht messbar: %1.</translation>
+    </message>
+    <message>
+        <source>Measured while the computer was busy: %1.</source>
+        <translation>Gemessen, während der Computer ausgelastet war: %1.</translation>
+    </message>
+    <message>
+        <source>Too short or disturbed, so the times include start-up: %1.</source>
+        <translation>Zu kurz oder gestört, daher enthalten die Zeiten die Anlaufphase: %1.</translation>
+    </message>
 </context>
 <context>
     <name>SweepChart</name>
@@ -13641,6 +13669,18 @@
     <message>
         <source>When does relaxed synchronization cost accuracy?</source>
         <translation>Wann kostet gelockerte Synchronisation Genauigkeit?</translation>
+    </message>
+    <message>
+        <source>measured on shaped links</source>
+        <translation>auf gedrosselten Verbindungen gemessen</translation>
+    </message>
+    <message>
+        <source>Do the equations hold on real links? (arXiv 1909.02061)</source>
+        <translation>Gelten die Gleichungen auf echten Verbindungen? (arXiv 1909.02061)</translation>
+    </message>
+    <message>
+        <source>How much faster is eager-SGD on real links? (arXiv 1908.04207)</source>
+        <translation>Wie viel schneller ist Eager-SGD auf echten Verbindungen? (arXiv 1908.04207)</translation>
     </message>
 </context>
 <context>
@@ -21138,6 +21178,10 @@ bei %2</translation>
     <message>
         <source>Writing the report …</source>
         <translation>Schreibt den Bericht …</translation>
+    </message>
+    <message>
+        <source>Runs on shaped links: %1, taking about %2</source>
+        <translation>Läufe auf gedrosselten Verbindungen: %1, Dauer etwa %2</translation>
     </message>
 </context>
 <context>

@@ -78,7 +78,8 @@ void announceShapedSweep(const SweepPlan& plan, const std::vector<SweepPoint>& p
     if (const std::optional<ShapingUnavailable> reason = whyShapingIsUnavailable())
         throw ShapingUnavailable(*reason);
     const bool hasWholeEpochs = !points.front().scenario.training.steps;
-    say("note: the runs take about " + timeText(std::ceil(seconds))
+    say("note: the runs take about "
+        + timeText(seconds < 120 ? std::ceil(seconds) : 60 * std::round(seconds / 60))
         + " on shaped links. Keep the computer idle."
         + (hasWholeEpochs && rows.empty()
                 ? " A few steps are enough to measure a time: --set steps=20."
