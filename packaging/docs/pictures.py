@@ -383,6 +383,14 @@ def paper_models(space: Workspace, path: Path) -> None:
     built_in_sweep(space, "paper-models", path)
 
 
+def paper_models_measured(space: Workspace, path: Path) -> None:
+    built_in_sweep(space, "paper-models-measured", path)
+
+
+def paper_eager_measured(space: Workspace, path: Path) -> None:
+    built_in_sweep(space, "paper-eager-measured", path)
+
+
 def paper_batch(space: Workspace, path: Path) -> None:
     built_in_sweep(space, "mini-batch-falsifier", path)
 
@@ -464,7 +472,7 @@ PICTURES: dict[str, Callable[[Workspace, Path], None]] = {"ring-and-eager.gif": 
     for make in (window, eager_sgd, faults, setup_bar, side_by_side, seeds, library, lessons, what_if, scaling,
                  layouts, transformer, python, table_preview, schedules, memory, epoch_time, paper_models, paper_batch,
                  paper_send_order, paper_eager, paper_baselines, paper_accuracy, paper_drift, paper_federated,
-                 animation_ring, animation_families, playground,
+                 paper_models_measured, paper_eager_measured, animation_ring, animation_families, playground,
                  timeline, torchrun, tutorial_one_bucket, tutorial_overlap, tutorial_straggler, class_server,
                  class_straggler, class_eager, class_sooner, class_price, tried, why, measured)}
 

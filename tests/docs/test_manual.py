@@ -155,8 +155,8 @@ class Manual(unittest.TestCase):
         self.assertEqual(set(PAGES) - {page for page, _ in links(DOCS / "index.md")}, {DOCS / "index.md"})
 
     def test_only_commands_for_several_machines_are_not_run(self):
-        """tests/packaging/test_tutorial.py runs those of the PyTorch tutorial."""
-        unchecked = re.compile(r"(?m)^```text\n([^`\n].*\n)*?ringside-cli ")
+        """tests/packaging/test_tutorial.py runs those of the PyTorch tutorial. Shaped links need namespaces."""
+        unchecked = re.compile(r"(?m)^```text\n(?!.*(?:--shaped-links|paper-\w+-measured))([^`\n].*\n)*?ringside-cli ")
         skipped = {page.name for page in PAGES + TOP if unchecked.search(page.read_text())}
         self.assertEqual(skipped, {"multi-host.md", "pytorch-tutorial.md"})
 

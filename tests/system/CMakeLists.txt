@@ -55,7 +55,8 @@ ringside_test_without_avx512(cli_machines)
 foreach(name architectures panel_exports transformers)
   ringside_python_test(${name} LABELS quick)
 endforeach()
-foreach(name real_clusters every_setting local_steps learning_results shared_data figures import lms_grading output_paths shaped_links)
+foreach(name real_clusters every_setting local_steps learning_results shared_data figures import lms_grading output_paths shaped_links
+    shaped_sweeps)
   ringside_python_test(${name})
 endforeach()
 foreach(name python_allreduce python_training python_checker torchrun torchrun_mistakes torchrun_gpus
