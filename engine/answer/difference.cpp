@@ -136,6 +136,11 @@ private:
                 + (part == StepPart::Communication ? side.part(StepPart::TensorAllreduces) : 0);
         };
         const double own = shown(m_own), other = shown(m_other);
+        const LinkSpeed link = networkSpeed(m_own.scenario.cluster),
+                        otherLink = networkSpeed(m_other.scenario.cluster);
+        if (isTie() && link.latencyS != otherLink.latencyS
+            && link.bandwidthBitsPerS == otherLink.bandwidthBitsPerS)
+            return tr("latency is a negligible part of a step in both");
         if (isTie() && std::max(own, other) < 0.02 * m_own.seconds)
             return tr("communication adds under 2 % to a step in both");
         if (isTie())
@@ -143,15 +148,18 @@ private:
         const QStringList subjects{tr("computation takes %1"), tr("recomputation adds %1"),
             tr("the pipeline bubble adds %1"), tr("waiting for the largest stage adds %1"),
             tr("server updates add %1"), tr("tensor allreduces add %1"),
-            tr("communication adds %1"), tr("slow workers add %1")};
+            tr("communication adds %1"),
+            waitsForNone(m_own.scenario) && waitsForNone(m_other.scenario)
+                ? tr("nobody waits, but making up for the missing gradients adds %1")
+                : tr("slow workers add %1")};
         const QString subject = subjects.value(static_cast<qsizetype>(part));
         const double negligible = 1e-3 * std::abs(longer());
         if (other < negligible && own < negligible)
             return tr("a step takes %1 instead of %2")
                 .arg(durationText(m_own.seconds), durationText(m_other.seconds));
         if (own < negligible)
-            return subject.arg(
-                tr("%1 per step instead of %2").arg(tr("almost nothing"), durationText(other)));
+            return tr("only in the baseline, %1")
+                .arg(subject.arg(tr("%1 per step").arg(durationText(other))));
         return subject.arg(other < negligible
                 ? tr("%1 per step").arg(durationText(own))
                 : tr("%1 per step instead of %2").arg(durationText(own), durationText(other)));
@@ -205,8 +213,10 @@ private:
         if (hasServers(m_settings.kind) && m_settings == m_otherSettings && waitsForAll(own)
             && hasSlowWorkers(own) && haveSameSettings(withoutStragglers(own), other)
             && (isTie() || longer() < 0))
-            return tr(
-                "late workers compute while the others queue at the server, which hides the delay");
+            return isTie()
+                ? tr("late workers compute while the others queue at the server, which hides the "
+                     "delay")
+                : tr("workers reach the server at different times, so its link is idle less often");
         const bool hasGossip = familyOf(m_settings.kind) == Family::Gossip
             || familyOf(m_otherSettings.kind) == Family::Gossip;
         return hasGossip && hasOtherKind() && isTie() && slowerWorkers(own).size() == 1
@@ -245,8 +255,9 @@ private:
         if (isEager(m_settings.kind) && std::min(cost, otherCost) < -0.01 * m_own.seconds
             && cost + otherCost < 0)
             return cost < otherCost
-                ? tr("late workers keep computing during the allreduce, which hides it")
-                : tr("in the baseline, more workers compute during the allreduce, which hides it");
+                ? tr("late workers keep computing during the allreduce, so less time is lost to it")
+                : tr("in the baseline, more workers are late and keep computing during the "
+                     "allreduce, so less time is lost to it");
         if (!hasSlowWorkers(own) && otherCost > 0 && longer() < 0)
             return tr("no worker is slow, which saves %1 per step").arg(durationText(otherCost));
         if (own.cluster.stragglers == other.cluster.stragglers || !hasSlowWorkers(own))
@@ -274,6 +285,9 @@ private:
                 .arg(m_otherSettings.quorum);
         if (!hasOtherKind())
             return {};
+        if (longer() < 0 && hasFeature(m_settings.kind, HasStages)
+            && !splitsModel(m_otherSettings.kind))
+            return tr("a straggler slows only its own stage, so %1").arg(mainPart());
         if (longer() > 0)
             return waitsForAll(other) ? QString()
                 : waitsForAll(own)    ? tr("the others always wait for %1").arg(name)
@@ -281,7 +295,8 @@ private:
                 ? tr("a round waits for a random worker, which is sometimes a slow one")
                 : QString();
         if (trigger == Trigger::First && isEager(m_otherSettings.kind) && !waitsForAll(other))
-            return tr("a round starts as soon as one worker is ready, and the baseline's later");
+            return tr("a round starts as soon as one worker is ready, whereas the baseline waits "
+                      "for more");
         if (waitsForNone(own))
             return waitsForNone(other) ? QString() : tr("nobody waits for %1").arg(name);
         if (!waitsForAll(other))
@@ -437,6 +452,10 @@ private:
 
     QString split() const {
         const bool own = splitsModel(m_settings.kind), other = splitsModel(m_otherSettings.kind);
+        if (const auto pair = std::minmax(m_settings.schedule, m_otherSettings.schedule); own
+            && !hasOtherKind() && isTie() && pair.first == PipelineSchedule::GPipe
+            && pair.second == PipelineSchedule::OneFOneB)
+            return tr("GPipe and 1F1B have the same bubble, but GPipe stores more activations");
         if (own && !hasOtherKind() && !isTie() && m_settings.schedule != m_otherSettings.schedule
             && (longer() < 0 ? m_settings : m_otherSettings).schedule == PipelineSchedule::GPipe
             && m_own.sentBytes == m_other.sentBytes)

@@ -128,8 +128,8 @@ std::optional<QString> whyNoFactor(
     if (!baseline.value)
         return HeadlineText::tr("The baseline has no result yet, so there is no factor.");
     if (facts.own.isApproximate || facts.other.isApproximate)
-        return QCoreApplication::translate(
-            "Conclusion", "This is only an approximation, so there is no factor.");
+        return QCoreApplication::translate("Conclusion",
+            "This is only a rough estimate, so it is not compared with the baseline.");
     if (quantity == timeQuantity(facts.scenario) && !doSameWork(facts.scenario, baseline.scenario))
         return HeadlineText::tr("The baseline takes %1, but for other work, so there is no factor.")
             .arg(
@@ -332,6 +332,8 @@ QString causeText(
     verdict.earlier.reset();
     if (verdict.unit == RunVerdict::Unit::PerFullEpoch) // as every epoch in a headline is
         verdict.unit = RunVerdict::Unit::PerEpoch;
+    if (!supports(own, Capability::Training))
+        verdict.staleness.reset(); // the first of its few steps would lower the mean
     verdict.omitsMainCost = !difference.isEmpty();
     verdict.gainsFromLateWorkers = verdict.gainsFromLateWorkers && difference.isEmpty();
     const QString words = verdictWords(verdict);

@@ -32,8 +32,7 @@ std::optional<Advantage> advantageOver(const Scenario& setup, const Scenario& ba
             return Advantage{LowBandwidth,
                 hasFeature(own.kind, HasStages)
                     ? QT_TRANSLATE_NOOP("Catalog", "Wins when the network is slow.")
-                    : QT_TRANSLATE_NOOP(
-                        "Catalog", "Used within a node, to relieve memory and the network.")};
+                    : QT_TRANSLATE_NOOP("Catalog", "Wins within a node when the network is slow.")};
         const bool isPeer = own.kind == ArchitectureKind::Ring
             && familyOf(other.kind) == Family::Allreduce
             && topologyOf(other.kind) != Topology::Racks;
@@ -145,20 +144,31 @@ ScenarioRequest afterChange(const ScenarioRequest& request, const Choice& change
 }
 
 /// The time per sample over the baseline's; none if the headline would have no factor.
-std::optional<double> timeRatio(const ComparedSetup& setup, const AnswerEstimator& estimate) {
+std::optional<double> timeRatio(const ComparedSetup& setup, const AnswerEstimator& estimate,
+    std::optional<Overlap> overlap = std::nullopt) {
     if (!setup.baseline || !setup.request.adapted().errors.empty())
         return std::nullopt;
     std::vector<double> times;
     for (const Scenario* side : {&setup.scenario, &setup.baseline->scenario}) {
-        const std::optional<ModelInput> input = simulationInput(*side);
+        std::optional<ModelInput> input = simulationInput(*side);
         if (!input || memoryExcess(*side))
             return std::nullopt;
+        input->scenario.architecture.overlap = overlap.value_or(side->architecture.overlap);
         const EpochEstimate known = estimate(*input);
         if (known.source == EstimateSource::Approximation)
             return std::nullopt;
         times.push_back(known.stepSeconds / static_cast<double>(globalBatch(*side)));
     }
     return times[0] / times[1];
+}
+
+/// With overlap, each bucket pays the latency again. A win that rests on this alone would disappear
+/// with larger buckets.
+bool winsOnlyThroughBuckets(
+    WinCondition condition, const ComparedSetup& setup, const AnswerEstimator& estimate) {
+    return condition == WinCondition::HighLatency
+        && setup.scenario.architecture.overlap != Overlap::None
+        && timeRatio(setup, estimate, Overlap::None).value_or(1) > winningRatio;
 }
 
 } // namespace
@@ -177,7 +187,8 @@ WinHint winHint(const ComparedSetup& setup, const AnswerEstimator& estimate) {
                 .undone = setup.request,
                 .heldRival = setup.choice.heldRival});
         if (changed.baseline && isFairRival(changed.scenario, changed.baseline->request.adapted())
-            && timeRatio(changed, estimate).value_or(1) <= winningRatio) {
+            && timeRatio(changed, estimate).value_or(1) <= winningRatio
+            && !winsOnlyThroughBuckets(advantage->condition, changed, estimate)) {
             hint.offer = {WinHintText::tr("Try %1.").arg(change.text), std::move(changed)};
             break;
         }

@@ -69,8 +69,8 @@ constexpr Architecture architectureRows[]{
         .features = OverlapsBuckets | OverlapsSteps | Compresses | SpansRacks | UsesAllreduceTable,
         .summary = "Gradient chunks pass around a ring twice: reduce-scatter sums them, and "
                    "allgather distributes the sums.",
-        .advantage
-        = {WinCondition::None, "Used for large gradients: no allreduce sends fewer bytes."},
+        .advantage = {WinCondition::None,
+            "Used for large gradients: it sends the fewest bytes possible, all to one neighbour."},
         .traffic = "2(w-1)/w W",
         .formula = "t_c + 2(w-1) (W/(w B) + alpha)",
         .unit = "chunk",
