@@ -282,6 +282,8 @@ private:
                 m_language.phrase("These are the median worker's times, %1.", {source}));
         if (m_scenario.architecture.compression != Compression::None)
             sentences.push_back(compressionAssumption(m_language));
+        if (std::string remark = realLinkRemark(m_scenario, m_language); !remark.empty())
+            sentences.push_back(std::move(remark));
         if (supports(m_scenario, Capability::GpuCosts))
             addTransformerLimits(sentences);
         for (const std::string& sentence : sentences)
@@ -427,6 +429,23 @@ std::string sourceWithExtent(const EpochEstimate& estimate, const TextLanguage& 
         ? language.phrase("approximate (from %1 steps of %2 workers)",
             {steps, std::to_string(estimate.simulatedWorkers)})
         : language.phrase("approximate (not simulated)");
+}
+
+std::string realLinkRemark(const Scenario& scenario, const TextLanguage& language) {
+    constexpr double maxBufferedBytes = 100e3;
+    const ArchitectureSettings& settings = scenario.architecture;
+    const ClusterSettings& cluster = scenario.cluster;
+    if (!cluster.emulate || cluster.workers == 1 || settings.overlap != Overlap::None
+        || gradientBytes(scenario) > maxBufferedBytes)
+        return {};
+    if (settings.kind == ArchitectureKind::Ps && cluster.sharing == Sharing::Fair
+        && withoutStragglers(scenario) == scenario)
+        return language.phrase("On real links, a server's small replies finish in turn, so early "
+                               "workers start sooner than predicted.");
+    if (settings.kind == ArchitectureKind::P2p && withoutStragglers(scenario) != scenario)
+        return language.phrase("On real links, a straggler's small gradient leaves from its socket "
+                               "buffers while it already computes the next one.");
+    return {};
 }
 
 std::string compressionAssumption(const TextLanguage& language) {

@@ -35,6 +35,10 @@ Calculation calculationOf(const ModelInput&, const EpochEstimate&, const TextLan
 /// workers)".
 std::string sourceWithExtent(const EpochEstimate&, const TextLanguage& = {});
 
+/// Why this scenario is known to be faster on real TCP links than in the model, as a sentence;
+/// empty if it is not. Both causes need messages that fit into a socket's send buffer.
+std::string realLinkRemark(const Scenario&, const TextLanguage& = {});
+
 /// "Compression is assumed to cost no time."
 std::string compressionAssumption(const TextLanguage& = {});
 

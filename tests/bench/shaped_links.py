@@ -2,17 +2,28 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Checks shaped links with iperf3, and tests each stated cause by removing it. Needs an idle computer, but no root.
 
-Usage: shaped_links.py PATH/ringside-cli [rate] [queues] [late]
+Usage: shaped_links.py PATH/ringside-cli [rate] [queues] [late] [measure] [record]
+
+`measure` presses Measure in the GUI, and needs Xvfb and the target gui_driver. `record` rewrites the recorded points
+that ship with Ringside; it runs only if it is named.
 """
 
+import csv
 import json
 import os
+import platform
+import re
 import shutil
+import statistics
 import subprocess
 import sys
 import tempfile
 import time
 from pathlib import Path
+
+ROOT = Path(__file__).resolve().parents[2]
+sys.path.insert(0, str(ROOT / "packaging/docs"))
+from gui_driver import open_gui, virtual_display  # noqa: E402
 
 TC = shutil.which("tc", path=os.environ["PATH"] + ":/usr/sbin:/sbin")
 # Stand-ins for tc, which rewrite the commands that Ringside gives it.
@@ -79,7 +90,64 @@ def late(cli):
             print(f"activation window {window}, {command}: {ledger}")
 
 
+def measure_once(cli, display, choices):
+    programs = Path(cli).parent
+    with tempfile.TemporaryDirectory() as home, open_gui(programs, programs.parent, display, home=home) as gui:
+        for control, choice in choices:
+            gui.do("choose", control, choice)
+        gui.do("click", "Run")
+        gui.wait_for("untuned" if choices else "per epoch")
+        gui.do("tab", "Scaling")
+        time.sleep(2)
+        start = time.monotonic()
+        gui.do("click", "Measure")
+        while not any(re.search(r"Stop \([1-9]", text) for text in gui.ask("texts")):
+            time.sleep(0.2)
+        first = time.monotonic() - start
+        gui.wait_for("Model error:")
+        print(f"first point after {first:.1f} s, all after {time.monotonic() - start:.1f} s:",
+              next(text for text in gui.ask("texts") if "Model error:" in text))
+        errors = {}
+        for file in Path(home).rglob("*model-test*.ringside"):
+            result = run(cli, f"inspect {file}")
+            links = result["shaped_links"]
+            errors.setdefault(result["scenario"]["architecture"]["kind"], []).append(
+                100 * abs(links["epoch_s"] / links["model_epoch_s"] - 1))
+        print("  median (worst) error:", ", ".join(f"{kind} {statistics.median(values):.1f} ({max(values):.1f}) %"
+                                                   for kind, values in sorted(errors.items())))
+
+
+def measure(cli):
+    """On first-run, and on the tutorial's fourth question."""
+    solo = (("Workers", "8"), ("Stragglers", "one straggler × 4"), ("Architecture", "Eager, solo"))
+    with virtual_display() as display:
+        for choices in ((), solo):
+            measure_once(cli, display, choices)
+
+
+def record(cli):
+    command = ("sweep first-run --shaped-links --set steps=8 --vary architecture.kind=ring,ps,p2p "
+               "--vary workers=2,4,6,8 --out links")
+    with tempfile.TemporaryDirectory() as folder:
+        subprocess.run([cli, *command.split()], cwd=folder, check=True)
+        with Path(folder, "links/sweep.csv").open(encoding="utf-8-sig") as table:
+            results = [run(cli, f"inspect {folder}/links/{row['record']}") for row in csv.DictReader(table)]
+    if any(result["shaped_links"]["host_busy"] for result in results):
+        sys.exit("The computer was busy.")
+    points = [{"architecture": result["scenario"]["architecture"]["kind"],
+               "workers": result["scenario"]["cluster"]["workers"],
+               **{key: round(result["shaped_links"][key], 4) for key in ("epoch_s", "model_epoch_s", "slowdown")}}
+              for result in results]
+    processor = re.sub(r"\(R\)|\(TM\)| Processor| CPU", "",
+                       re.findall(r"model name\s*: (.*)", Path("/proc/cpuinfo").read_text())[0])
+    head = {"scenario": "first-run", "command": "ringside-cli " + command,
+            "machine": f"{os.cpu_count()} × {processor}, Linux {'.'.join(platform.release().split('.')[:2])}"}
+    (ROOT / "resources/data/recorded-links.json").write_text(
+        json.dumps(head, indent=2, ensure_ascii=False)[:-2] + ',\n  "points": [\n    '
+        + ",\n    ".join(map(json.dumps, points)) + "\n  ]\n}\n")
+
+
 if __name__ == "__main__":
-    for part in (rate, queues, late):
-        if len(sys.argv) < 3 or part.__name__ in sys.argv[2:]:
+    for part in (rate, queues, late, measure, record):
+        if (len(sys.argv) < 3 and part is not record) or part.__name__ in sys.argv[2:]:
             part(os.path.abspath(sys.argv[1]))
