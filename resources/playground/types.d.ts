@@ -21,6 +21,7 @@ interface CurveData {
   title: string; source: string; axis: string; conclusion: string; details: string; note: string; settings: string; pending: boolean; version: number;
   xTicks: [number, string][]; yTicks: [number, string][]; cursor?: [number, string]; limit: [number, string] | null; marks: [number, number, string][];
   series: { name: string; hue: number; dashed: boolean; faint?: boolean; points: [number, number, boolean, number][] }[];
+  recorded?: { points: [string, number, number][]; note: string } | null;
   tried?: [string, number][]; answersQuestion?: boolean; crossings?: [number, number, string][];
 }
 interface PriceAnswer { text: string; explanation?: string; missing: string[]; isLong?: boolean; chart?: CurveData | null }

@@ -231,3 +231,15 @@ test('a technique that does not win offers a setup in which it does', async () =
   await tab.waitForText('#headline', '1.19 s per epoch: 2.0× as fast as Ring');
   await tab.waitForText('#summary', '3 hops instead of 14');
 });
+
+test('recorded points are labelled, and appear only on the curves that they were measured for', async () => {
+  tab = await Tab.open(browser, '', laptop);
+  await tab.page.waitForSelector('#recorded:not([hidden])');
+  const marks = () => tab.page.$$eval('#curve svg path', paths => paths.length), before = await marks();
+  await tab.page.click('#recorded');
+  await tab.waitForText('#curve-note', 'Recorded on another computer');
+  assert.equal(await marks(), before + 12);
+  await pick('#control-stragglers', 'one straggler × 4');
+  await tab.page.waitForSelector('#recorded[hidden]');
+  assert.doesNotMatch(await tab.page.$eval('#curve-note', note => note.textContent), /Recorded/);
+});

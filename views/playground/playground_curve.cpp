@@ -2,6 +2,8 @@
 #include "views/playground/playground_curve.h"
 
 #include "engine/answer/baseline_curve.h"
+#include "engine/answer/model_test.h"
+#include "engine/answer/recorded_points.h"
 #include "engine/answer/simulated_result.h"
 #include "engine/base/error.h"
 #include "engine/scenario/cluster/compute_times.h"
@@ -86,6 +88,33 @@ Json findingJson(Slider axis, const Finding* finding, const PlotScale& x, const 
     return marks;
 }
 
+/// Null unless recorded points lie on these curves.
+Json recordedJson(const WhatIfCurves& curves, const PlotScale& x, const PlotScale& y) {
+    if (curves.axis != Slider::Workers || curves.result != WhatIfResult::EpochTime)
+        return {};
+    Json points = Json::array();
+    std::vector<ModelTestPoint> tested;
+    for (const Curve& curve : curves.curves)
+        for (const RecordedPoints::Point& recorded : recordedPoints().points) {
+            const int workers = recorded.scenario.cluster.workers;
+            const auto point = curve.points.find(workers);
+            if (curve.rival.kind != recorded.scenario.architecture.kind
+                || point == curve.points.end()
+                || setupKey(point->second.setup.scenario) != setupKey(recorded.scenario))
+                continue;
+            points.push_back({markedName(curves, curve).toStdString(), x.position(workers),
+                y.position(recorded.measuredSeconds)});
+            tested.push_back({{}, workers, recorded.measuredSeconds, recorded.modelSeconds});
+        }
+    if (tested.size() < 3)
+        return {};
+    return {{"points", points},
+        {"note",
+            PlaygroundText::tr("Squares: real TCP links. %1 %2.")
+                .arg(recordedPoints().originText(), modelErrorText(tested))
+                .toStdString()}};
+}
+
 /// "predicted, simulated"
 QString curveSourcesText(const WhatIfCurves& curves) {
     std::set<EstimateSource> sources;
@@ -131,6 +160,7 @@ Json chartJsonOf(
         {"source", curveSourcesText(drawn).toStdString()},
         {"axis", sliderLabel(curves.axis, own.scenario).toStdString()},
         {"xTicks", x.ticks(valueText)}, {"yTicks", y.ticks(yText)}, {"series", series},
+        {"recorded", recordedJson(curves, x, y)},
         {"marks", findingJson(curves.axis, finding, x, y)},
         {"cursor", {x.position(cursor), valueText(cursor).toStdString()}},
         {"limit", limit ? Json{y.position(*limit), yText(*limit).toStdString()} : Json()},

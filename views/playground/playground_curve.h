@@ -22,7 +22,8 @@ public:
     /// [x, y, certain, value of the axis, result], "marks" as [x, y, text], the "cursor" as
     /// [x, text], the "limit" as [y, text], a "conclusion", a "note" and the fixed "settings". It
     /// is "pending" if it needs the simulator. Its "version" stays while only the cursor moves.
-    /// The series of the baseline, if it has one of its own, is "faint".
+    /// The series of the baseline, if it has one of its own, is "faint". Where recorded points
+    /// lie on the curves, "recorded" has their "points" as [series, x, y] and a "note".
     nlohmann::json answer(const nlohmann::json& request);
 
 private:

@@ -47,6 +47,7 @@ constexpr std::pair<const char*, const char*> ownPhrases[]{
     {"compare-two", QT_TRANSLATE_NOOP("PlaygroundText", "Compare two")},
     {"compare-learning", QT_TRANSLATE_NOOP("PlaygroundText", "Compare what they learn")},
     {"waiting", QT_TRANSLATE_NOOP("PlaygroundText", "Time spent waiting")},
+    {"recorded", QT_TRANSLATE_NOOP("PlaygroundText", "Show recorded points")},
     {"curve", QT_TRANSLATE_NOOP("PlaygroundText", "What if")},
     {"no-link",
         QT_TRANSLATE_NOOP(

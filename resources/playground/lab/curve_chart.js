@@ -65,6 +65,10 @@ const curveChart = curve => (width, height) => {
     places.forEach(([left, top], k) => {
       if (curve.tried?.some(([own, value]) => own === name && value === points[k][3])) pen.fill(disc(left, top, 5), ink);
     });
+    for (const [, x, y] of curve.recorded?.points.filter(([own]) => own === name) ?? []) {
+      const [left, top] = place(x, y);
+      pen.fill(poly([[left - 4, top - 4], [left + 4, top - 4], [left + 4, top + 4], [left - 4, top + 4]]), ink);
+    }
     return { name, ink, own: !i, end: places[places.length - 1] };
   }).sort((a, b) => a.end[1] - b.end[1]);
   spreadLabels(ends.map(({ end }) => end[1]), 15, area).forEach((y, i) => {
@@ -82,6 +86,6 @@ const curveChart = curve => (width, height) => {
     pen.stroke(disc(left, top, 5), colour.text, 1.5);
     pen.text(text, left, top + (i ? 16 : -16), 12, colour.text, true, 'center');
   });
-  pen.result = [curve.cursor && `${curve.axis}: ${curve.cursor[1]}.`, curve.conclusion, curve.details, curve.note].filter(Boolean).join(' ');
+  pen.result = [curve.cursor && `${curve.axis}: ${curve.cursor[1]}.`, curve.conclusion, curve.details, curve.recorded?.note ?? curve.note].filter(Boolean).join(' ');
   return pen;
 };

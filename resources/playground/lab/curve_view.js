@@ -10,6 +10,13 @@ class CurveView {
   /** @type {CurveData | undefined} */
   data;
   #request = {};
+  #showsRecorded = false;
+
+  toggleRecorded() {
+    this.#showsRecorded = !this.#showsRecorded;
+    drawCharts();
+    if (this.#showsRecorded) announce(this.data?.recorded?.note ?? '');
+  }
 
   /**
    * @param {EditedScenario} edited
@@ -40,7 +47,10 @@ class CurveView {
     setText($('curve-source'), curve?.source ?? '');
     const asked = /** @type {HTMLSelectElement} */ ($('control-preset')).selectedOptions[0]?.text;
     setText($('conclusion'), curve?.answersQuestion ? `${asked} ${conclusionOf(curve)}` : '');
-    setText($('curve-note'), priceView.chart || !curve ? '' : curve.pending ? say.simulating : curve.note);
-    putFittedChart('curve', curve ? curveChart(curve) : emptyChart);
+    const recorded = this.#showsRecorded ? curve?.recorded : null;
+    $('recorded').hidden = !curve?.recorded;
+    $('recorded').setAttribute('aria-pressed', String(this.#showsRecorded));
+    setText($('curve-note'), priceView.chart || !curve ? '' : curve.pending ? say.simulating : recorded?.note ?? curve.note);
+    putFittedChart('curve', curve ? curveChart({ ...curve, recorded }) : emptyChart);
   }
 }

@@ -66,7 +66,7 @@ function saveChart(figure) {
   const chart = /** @type {SVGSVGElement} */ (figure.querySelector('.chart svg')), id = chart.parentElement?.id ?? '';
   const title = [...figure.querySelectorAll('figcaption :is(h2, p)')].map(part => part.textContent).join(', ');
   const curve = priceView.chart ?? curveView.data;
-  if (id === 'curve' && curve) return saveSvg(id, title, chart, [], [conclusionOf(curve), curve.settings, curve.note]);
+  if (id === 'curve' && curve) return saveSvg(id, title, chart, [], [conclusionOf(curve), curve.settings, $('curve-note').textContent ?? '']);
   saveSvg(id, simulatedTitle(title), chart, id === 'learning' ? [] : stateKey(), runNotes());
 }
 

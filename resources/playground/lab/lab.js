@@ -26,6 +26,7 @@ class Lab {
 
   start() {
     $('train').onclick = () => (this.#training ? this.#stopBackground() : this.#train());
+    $('recorded').onclick = () => curveView.toggleRecorded();
     $('compare').onclick = () => this.#toggleComparison();
     $('compare-two').onclick = () => this.#toggleComparison(this.#tried.baseline?.scenario);
     ['edit-a', 'edit-b'].forEach((id, i) => { $(id).onchange = () => { this.editedIndex = i; this.#showChange(); }; });
