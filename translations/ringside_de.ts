@@ -1091,10 +1091,6 @@
         <translation>Gewinnt bei langsamem Netz.</translation>
     </message>
     <message>
-        <source>Used within a node, to relieve memory and the network.</source>
-        <translation>Entlastet innerhalb eines Knotens Speicher und Netz.</translation>
-    </message>
-    <message>
         <source>Wins when many layers take about as long to send as to compute.</source>
         <translation>Gewinnt, wenn viele Schichten ähnlich lange gesendet wie berechnet werden.</translation>
     </message>
@@ -1117,10 +1113,6 @@
     <message>
         <source>Used to limit staleness when workers are slow.</source>
         <translation>Begrenzt bei langsamen Workern die Staleness.</translation>
-    </message>
-    <message>
-        <source>Used for large gradients: no allreduce sends fewer bytes.</source>
-        <translation>Für große Gradienten: Kein Allreduce sendet weniger Bytes.</translation>
     </message>
     <message>
         <source>Used to save memory, even over slow links.</source>
@@ -1157,6 +1149,14 @@
     <message>
         <source>The hyperplane regression of arXiv 1908.04207 on real TCP links, with the paper&apos;s shortest and longest delay. In each step, one random worker of eight is delayed. Each run has 48 steps instead of 768, and the hyperplane has 256 dimensions instead of 8,192.</source>
         <translation>Die Hyperebenen-Regression aus arXiv 1908.04207 auf echten TCP-Verbindungen, mit der kürzesten und der längsten Verzögerung des Artikels. In jedem Schritt wird ein zufälliger von acht Workern verzögert. Jeder Lauf hat 48 statt 768 Schritte, und die Hyperebene hat 256 statt 8.192 Dimensionen.</translation>
+    </message>
+    <message>
+        <source>Wins within a node when the network is slow.</source>
+        <translation>Gewinnt innerhalb eines Knotens bei langsamem Netz.</translation>
+    </message>
+    <message>
+        <source>Used for large gradients: it sends the fewest bytes possible, all to one neighbour.</source>
+        <translation>Für große Gradienten: Er sendet so wenige Bytes wie möglich, alle an einen Nachbarn.</translation>
     </message>
 </context>
 <context>
@@ -1984,10 +1984,6 @@
         </translation>
     </message>
     <message>
-        <source>This is only an approximation, so there is no factor.</source>
-        <translation>Das ist nur eine Näherung, daher gibt es keinen Faktor.</translation>
-    </message>
-    <message>
         <source>The global batch is %1, against %2.</source>
         <translation>Der globale Batch ist %1 statt %2.</translation>
     </message>
@@ -2102,6 +2098,10 @@
     <message>
         <source>The baseline does not reach it with every seed.</source>
         <translation>Die Vergleichsbasis erreicht es nicht mit jedem Seed.</translation>
+    </message>
+    <message>
+        <source>This is only a rough estimate, so it is not compared with the baseline.</source>
+        <translation>Das ist nur eine grobe Schätzung und wird daher nicht verglichen.</translation>
     </message>
 </context>
 <context>
@@ -2356,10 +2356,6 @@
         <translation>das ändert, welche späten Gradienten zählen, nicht wer wartet</translation>
     </message>
     <message>
-        <source>late workers keep computing during the allreduce, which hides it</source>
-        <translation>späte Worker rechnen während des Allreduce weiter und verdecken es so</translation>
-    </message>
-    <message>
         <source>nobody waits, but the slowdown costs %1 of the gradients per second</source>
         <translation>niemand wartet, aber die Verlangsamung kostet %1 der Gradienten pro Sekunde</translation>
     </message>
@@ -2552,10 +2548,6 @@
         <translation>das Warten auf die größte Stufe kostet %1</translation>
     </message>
     <message>
-        <source>almost nothing</source>
-        <translation>fast nichts</translation>
-    </message>
-    <message>
         <source>%1 step per epoch instead of %2</source>
         <translation>%1 Schritt pro Epoche statt %2</translation>
     </message>
@@ -2580,14 +2572,6 @@
         <translation>niemand wartet, aber langsame Worker schaffen weniger Gradienten</translation>
     </message>
     <message>
-        <source>in the baseline, more workers compute during the allreduce, which hides it</source>
-        <translation>bei der Vergleichsbasis rechnen mehr Worker während des Allreduce und verdecken es so</translation>
-    </message>
-    <message>
-        <source>a round starts as soon as one worker is ready, and the baseline&apos;s later</source>
-        <translation>eine Runde beginnt, sobald ein Worker fertig ist, bei der Vergleichsbasis später</translation>
-    </message>
-    <message>
         <source>%1; bandwidth, jitter and packet loss differ too</source>
         <translation>%1; auch Bandbreite, Jitter und Paketverlust sind anders</translation>
     </message>
@@ -2610,6 +2594,42 @@
     <message>
         <source>%1, but the weights return uncompressed</source>
         <translation>%1, aber die Gewichte kommen unkomprimiert zurück</translation>
+    </message>
+    <message>
+        <source>latency is a negligible part of a step in both</source>
+        <translation>die Latenz ist in beiden Fällen ein vernachlässigbarer Teil eines Schritts</translation>
+    </message>
+    <message>
+        <source>nobody waits, but making up for the missing gradients adds %1</source>
+        <translation>niemand wartet, aber das Nachholen der fehlenden Gradienten kostet %1</translation>
+    </message>
+    <message>
+        <source>only in the baseline, %1</source>
+        <translation>nur bei der Vergleichsbasis gilt: %1</translation>
+    </message>
+    <message>
+        <source>workers reach the server at different times, so its link is idle less often</source>
+        <translation>die Worker erreichen den Server zu verschiedenen Zeiten, sodass seine Verbindung seltener ungenutzt ist</translation>
+    </message>
+    <message>
+        <source>late workers keep computing during the allreduce, so less time is lost to it</source>
+        <translation>späte Worker rechnen während des Allreduce weiter, sodass es weniger Zeit kostet</translation>
+    </message>
+    <message>
+        <source>in the baseline, more workers are late and keep computing during the allreduce, so less time is lost to it</source>
+        <translation>bei der Vergleichsbasis sind mehr Worker spät und rechnen während des Allreduce weiter, sodass es weniger Zeit kostet</translation>
+    </message>
+    <message>
+        <source>a straggler slows only its own stage, so %1</source>
+        <translation>ein Straggler bremst nur seine eigene Stufe: %1</translation>
+    </message>
+    <message>
+        <source>a round starts as soon as one worker is ready, whereas the baseline waits for more</source>
+        <translation>eine Runde beginnt, sobald ein Worker fertig ist, während die Vergleichsbasis auf weitere wartet</translation>
+    </message>
+    <message>
+        <source>GPipe and 1F1B have the same bubble, but GPipe stores more activations</source>
+        <translation>GPipe und 1F1B haben dieselbe Blase, aber GPipe speichert mehr Aktivierungen</translation>
     </message>
 </context>
 <context>
@@ -3971,6 +3991,14 @@
         <source>Each network link delivers %1 Gbit/s: Ethernet and InfiniBand share one fitted efficiency.</source>
         <translation>Jede Netzwerkverbindung liefert %1 Gbit/s: Für Ethernet und InfiniBand gilt dieselbe angepasste Effizienz.</translation>
     </message>
+    <message>
+        <source>On real links, a server&apos;s small replies finish in turn, so early workers start sooner than predicted.</source>
+        <translation>Auf echten Verbindungen kommen kleine Antworten des Servers nacheinander an, sodass frühe Worker eher beginnen als vorhergesagt.</translation>
+    </message>
+    <message>
+        <source>On real links, a straggler&apos;s small gradient leaves from its socket buffers while it already computes the next one.</source>
+        <translation>Auf echten Verbindungen verlässt der kleine Gradient eines Stragglers die Socket-Puffer, während er schon den nächsten berechnet.</translation>
+    </message>
 </context>
 <context>
     <name>EpochTimeFigure</name>
@@ -4085,8 +4113,16 @@
         </translation>
     </message>
     <message>
-        <source>Model error at %1 points: mean %2 %, worst %3 %</source>
-        <translation>Modellfehler, %1 Punkte: Mittel %2 %, max. %3 %</translation>
+        <source>recorded</source>
+        <translation>aufgezeichnet</translation>
+    </message>
+    <message>
+        <source>hollow points are %1 runs</source>
+        <translation>hohle Punkte sind Läufe (%1)</translation>
+    </message>
+    <message>
+        <source>the computer was busy</source>
+        <translation>der Computer war ausgelastet</translation>
     </message>
 </context>
 <context>
@@ -6716,6 +6752,69 @@
     </message>
 </context>
 <context>
+    <name>MeasurePlan</name>
+    <message>
+        <source>Measure needs a trained MLP with a built-in architecture.</source>
+        <translation>Die Messung braucht ein trainiertes MLP mit einer eingebauten Architektur.</translation>
+    </message>
+    <message>
+        <source>Measure reproduces a stated bandwidth and compute time, but this setup uses this computer&apos;s own.</source>
+        <translation>Die Messung bildet eine vorgegebene Bandbreite und Rechenzeit nach, aber diese Konfiguration nutzt die des Computers.</translation>
+    </message>
+    <message>
+        <source>Measure does not reproduce planned faults or changes.</source>
+        <translation>Die Messung bildet keine geplanten Störungen oder Änderungen nach.</translation>
+    </message>
+    <message>
+        <source>Measure covers up to %1.</source>
+        <translation>Die Messung umfasst bis zu %1.</translation>
+    </message>
+    <message>
+        <source>Latency, jitter, loss or racks make over a tenth of the step, and Measure does not reproduce them.</source>
+        <translation>Latenz, Jitter, Paketverlust oder Racks machen über ein Zehntel des Schritts aus, und die Messung bildet sie nicht nach.</translation>
+    </message>
+    <message>
+        <source>The messages are so small that single packets make over a tenth of the step.</source>
+        <translation>Die Nachrichten sind so klein, dass einzelne Pakete über ein Zehntel des Schritts ausmachen.</translation>
+    </message>
+    <message>
+        <source>The measurement would take over %1.</source>
+        <translation>Die Messung würde über %1 dauern.</translation>
+    </message>
+    <message>
+        <source>%1 with %2 workers</source>
+        <translation>%1 mit %2 Workern</translation>
+    </message>
+    <message>
+        <source>Left out: %1.</source>
+        <translation>Ausgelassen: %1.</translation>
+    </message>
+    <message>
+        <source>Measure needs the program %1, from the package iproute2.</source>
+        <translation>Die Messung braucht das Programm %1 aus dem Paket iproute2.</translation>
+    </message>
+    <message>
+        <source>AppArmor restricts the user namespaces that Measure needs (%1).</source>
+        <translation>AppArmor schränkt die User-Namespaces ein, die die Messung braucht (%1).</translation>
+    </message>
+    <message>
+        <source>This system forbids the namespaces that Measure needs (%1).</source>
+        <translation>Dieses System verbietet die Namespaces, die die Messung braucht (%1).</translation>
+    </message>
+    <message>
+        <source>The kernel could not set up a link for Measure (%1).</source>
+        <translation>Der Kernel konnte keine Verbindung für die Messung einrichten (%1).</translation>
+    </message>
+    <message>
+        <source>The manual&apos;s page “Measure on real links” has a remedy.</source>
+        <translation>Abhilfe steht im Handbuch unter „Measure on real links“.</translation>
+    </message>
+    <message>
+        <source>The chart has no curve to measure.</source>
+        <translation>Das Diagramm hat keine messbare Kurve.</translation>
+    </message>
+</context>
+<context>
     <name>MemoryPurposeFigure</name>
     <message>
         <source>weights</source>
@@ -6811,6 +6910,61 @@
     <message>
         <source>the prediction is simulated where no formula applies</source>
         <translation>die Vorhersage ist simuliert, wo keine Formel gilt</translation>
+    </message>
+</context>
+<context>
+    <name>ModelTest</name>
+    <message>
+        <source>With %1, %2 beat %3, against the prediction.</source>
+        <translation>Entgegen der Vorhersage war %2 schneller als %3 (%1).</translation>
+    </message>
+    <message>
+        <source>Worst: %1 with %2 took %3 % less time.</source>
+        <translation>Größter Fehler: %1 (%2) brauchte %3 % weniger Zeit.</translation>
+    </message>
+    <message>
+        <source>Worst: %1 with %2 took %3 % more time.</source>
+        <translation>Größter Fehler: %1 (%2) brauchte %3 % mehr Zeit.</translation>
+    </message>
+    <message>
+        <source>Real TCP, slowed down up to %1× and scaled back; nothing fitted.</source>
+        <translation>Echtes TCP, bis zu %1× verlangsamt und zurückgerechnet; nichts angepasst.</translation>
+    </message>
+    <message>
+        <source>Real TCP; nothing fitted.</source>
+        <translation>Echtes TCP; nichts angepasst.</translation>
+    </message>
+    <message>
+        <source>Model error at %1 points: median %2 %, worst %3 %</source>
+        <translation>Modellfehler, %1 Punkte: Median %2 %, max. %3 %</translation>
+    </message>
+    <message>
+        <source>Model error: median %1 %, worst %2 %</source>
+        <translation>Modellfehler: Median %1 %, max. %2 %</translation>
+    </message>
+    <message>
+        <source>Model error: median %1 %, worst %2 %. The predicted order held</source>
+        <translation>Modellfehler: Median %1 %, max. %2 %. Die Rangfolge stimmt</translation>
+    </message>
+    <message>
+        <source>Model error: median %1 %, worst %2 %. The predicted order failed</source>
+        <translation>Modellfehler: Median %1 %, max. %2 %. Die Rangfolge stimmt nicht</translation>
+    </message>
+    <message>
+        <source>The computer was busy: close other programs and measure again.</source>
+        <translation>Der Computer war ausgelastet: Schließen Sie andere Programme und messen Sie erneut.</translation>
+    </message>
+    <message>
+        <source>No predictions differ by over a tenth, so no order was tested.</source>
+        <translation>Keine Vorhersagen unterscheiden sich um über ein Zehntel, daher wurde keine Rangfolge geprüft.</translation>
+    </message>
+    <message>
+        <source>The order held in %1 of %2 pairs whose predictions differ by over a tenth.</source>
+        <translation>Die Rangfolge stimmt bei %1 von %2 Paaren, deren Vorhersagen sich um über ein Zehntel unterscheiden.</translation>
+    </message>
+    <message>
+        <source>Recorded on another computer (%1).</source>
+        <translation>Auf einem anderen Computer aufgezeichnet (%1).</translation>
     </message>
 </context>
 <context>
@@ -7667,6 +7821,14 @@
     <message>
         <source>Open in the playground</source>
         <translation>Im Playground öffnen</translation>
+    </message>
+    <message>
+        <source>Squares: real TCP links. %1 %2.</source>
+        <translation>Quadrate: echte TCP-Verbindungen. %1 %2.</translation>
+    </message>
+    <message>
+        <source>Show recorded points</source>
+        <translation>Aufgezeichnete Punkte zeigen</translation>
     </message>
 </context>
 <context>
@@ -16222,14 +16384,6 @@ Fashion-MNIST-Bilder: Zalando SE, MIT-Lizenz.</translation>
         <translation>Publizierte Gleichung (arXiv 1909.02061)</translation>
     </message>
     <message>
-        <source>Measure</source>
-        <translation>Messen</translation>
-    </message>
-    <message>
-        <source>Tests the model: loads a larger example, and times it on this computer without emulation</source>
-        <translation>Prüft das Modell: lädt ein größeres Beispiel und misst es auf diesem Rechner ohne Emulation</translation>
-    </message>
-    <message>
         <source>Scaling</source>
         <translation>Skalierung</translation>
     </message>
@@ -20362,26 +20516,8 @@ bei %2</translation>
         <translation>Lauf %1 von %2</translation>
     </message>
     <message>
-        <source>Measure the model&apos;s error</source>
-        <translation>Fehler des Modells messen</translation>
-    </message>
-    <message>
         <source>This test is for one computer. To measure the joined machines, choose the network “not emulated”.</source>
         <translation>Dieser Test gilt für einen einzelnen Rechner. Um die verbundenen Rechner zu messen, wählen Sie das Netz „nicht emuliert“.</translation>
-    </message>
-    <message numerus="yes">
-        <source>The workers share %n core(s) and no network, so more workers than cores gain nothing, and the curves are close.</source>
-        <translation>
-            <numerusform>Die Worker teilen sich %n Kern und kein Netzwerk; daher bringen mehr Worker als Kerne nichts, und die Kurven liegen nah beieinander.</numerusform>
-            <numerusform>Die Worker teilen sich %n Kerne und kein Netzwerk; daher bringen mehr Worker als Kerne nichts, und die Kurven liegen nah beieinander.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>The workers share %n core(s) and no network, so the curves are close.</source>
-        <translation>
-            <numerusform>Die Worker teilen sich %n Kern und kein Netzwerk; daher liegen die Kurven nah beieinander.</numerusform>
-            <numerusform>Die Worker teilen sich %n Kerne und kein Netzwerk; daher liegen die Kurven nah beieinander.</numerusform>
-        </translation>
     </message>
     <message>
         <source>The computer was busy: close other programs and measure again.</source>
@@ -20394,6 +20530,50 @@ bei %2</translation>
     <message>
         <source>The chart already has all these points.</source>
         <translation>Das Diagramm hat bereits alle diese Punkte.</translation>
+    </message>
+    <message>
+        <source>Tests the model: times a few steps of each curve on real TCP links that are limited to the bandwidth of the setup</source>
+        <translation>Prüft das Modell: misst einige Schritte jeder Kurve auf echten TCP-Verbindungen, die auf die eingestellte Bandbreite gedrosselt sind</translation>
+    </message>
+    <message>
+        <source>Stopped early.</source>
+        <translation>Vorzeitig beendet.</translation>
+    </message>
+    <message>
+        <source>Measuring on real links, for about %1</source>
+        <translation>Messung auf echten Verbindungen, etwa %1</translation>
+    </message>
+    <message>
+        <source>Keep the computer idle.</source>
+        <translation>Belasten Sie den Computer währenddessen nicht.</translation>
+    </message>
+    <message>
+        <source>Open first-run</source>
+        <translation>first-run öffnen</translation>
+    </message>
+    <message>
+        <source>Show recorded points</source>
+        <translation>Aufgezeichnete Punkte zeigen</translation>
+    </message>
+    <message>
+        <source>Open the example “measured”</source>
+        <translation>Beispiel „measured“ öffnen</translation>
+    </message>
+    <message>
+        <source>Command: %1</source>
+        <translation>Befehl: %1</translation>
+    </message>
+    <message>
+        <source>Times are random, so errors refer to a simulation of the same steps, not to the lines.</source>
+        <translation>Die Zeiten sind zufällig, daher beziehen sich die Fehler auf eine Simulation derselben Schritte, nicht auf die Linien.</translation>
+    </message>
+    <message>
+        <source>Stop</source>
+        <translation>Stopp</translation>
+    </message>
+    <message>
+        <source>&amp;Measure</source>
+        <translation>M&amp;essen</translation>
     </message>
 </context>
 <context>

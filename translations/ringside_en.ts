@@ -599,20 +599,6 @@
             <numerusform>%n runs finished.</numerusform>
         </translation>
     </message>
-    <message numerus="yes">
-        <source>The workers share %n core(s) and no network, so more workers than cores gain nothing, and the curves are close.</source>
-        <translation>
-            <numerusform>The workers share %n core and no network, so more workers than cores gain nothing, and the curves are close.</numerusform>
-            <numerusform>The workers share %n cores and no network, so more workers than cores gain nothing, and the curves are close.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>The workers share %n core(s) and no network, so the curves are close.</source>
-        <translation>
-            <numerusform>The workers share %n core and no network, so the curves are close.</numerusform>
-            <numerusform>The workers share %n cores and no network, so the curves are close.</numerusform>
-        </translation>
-    </message>
 </context>
 <context>
     <name>ringside::SpeedPanel</name>

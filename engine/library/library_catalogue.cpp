@@ -22,7 +22,7 @@ namespace ringside {
 namespace {
 
 constexpr std::size_t longestCache = 256 << 20;
-constexpr int catalogueVersion = 18; ///< raised when LibraryEntry or setupKey() changes
+constexpr int catalogueVersion = 19; ///< raised when LibraryEntry or setupKey() changes
 constexpr std::chrono::milliseconds reportEvery{250};
 
 double realFrom(const nlohmann::json& json) {
@@ -71,7 +71,11 @@ nlohmann::json toJson(const Measurement& m) {
         {"machines", m.machines ? measuredScenarioText(*m.machines) : ""},
         {"evaluations", evaluations}, {"weights", m.weightsSha256},
         {"samples_per_s", m.samplesPerSecond}, {"outcome", int(m.outcome)},
-        {"scenario", m.scenario ? scenarioToText(*m.scenario, -1) : ""}};
+        {"scenario", m.scenario ? scenarioToText(*m.scenario, -1) : ""},
+        {"shaped",
+            m.shaped ? nlohmann::json{m.shaped->modelEpochSeconds, m.shaped->slowdown,
+                m.shaped->wasHostBusy}
+                     : nlohmann::json()}};
 }
 
 Measurement measurementFrom(const nlohmann::json& json) {
@@ -90,6 +94,8 @@ Measurement measurementFrom(const nlohmann::json& json) {
     m.outcome = Outcome(json.at("outcome").get<int>());
     if (const std::string text = json.at("scenario"); !text.empty())
         m.scenario = uncheckedScenario(text);
+    if (const nlohmann::json& shaped = json.at("shaped"); !shaped.is_null())
+        m.shaped = ShapedMeasurement{shaped.at(0), shaped.at(1), shaped.at(2)};
     for (const nlohmann::json& row : json.at("evaluations"))
         m.evaluations.push_back({row.at(0), Time::fromPicoseconds(row.at(1)), row.at(2), row.at(3),
             row.at(4), row.at(5), 0, row.at(6)});

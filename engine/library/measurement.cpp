@@ -44,6 +44,16 @@ Measurement measurementOfSetup(const Scenario& scenario, const RunRow& run) {
     return measurement;
 }
 
+std::optional<Measurement> shapedMeasurement(const Scenario& scenario, const RunRow& run) {
+    if (!(run.shapedEpochS > 0 && run.shapedModelEpochS > 0))
+        return std::nullopt;
+    Measurement measurement = measurementOfSetup(scenario, run);
+    measurement.scenario = scenario;
+    measurement.epochSeconds = run.shapedEpochS;
+    measurement.shaped = {run.shapedModelEpochS, run.shapingSlowdown, run.hostBusy};
+    return measurement;
+}
+
 bool plansChanges(const Scenario& scenario) {
     return !scenario.faults.empty() || !scenario.changes.empty();
 }
@@ -62,6 +72,8 @@ std::optional<Measurement> measurementOf(const Scenario& scenario, const std::op
     const PhaseTimes& times, SimulatedRuns simulated) {
     if (scenario.python) // its time is not that of the architecture
         return std::nullopt;
+    if (run && run->hasShapedLinks())
+        return shapedMeasurement(scenario, *run);
     if (!run || !end || (run->kind == RunKind::Simulated && simulated == SimulatedRuns::Skip)
         || end->outcome == Outcome::Failed || epochs.empty() || changedByHand(scenario, changes))
         return std::nullopt;
@@ -84,7 +96,7 @@ std::vector<Measurement> phaseMeasurements(const Scenario& scenario,
     const std::optional<RunRow>& run, std::span<const EpochRow> epochs, const PhaseTimes& times) {
     const PhaseList& phases = times.phases();
     std::vector<Measurement> found;
-    if (scenario.python || !run || run->kind == RunKind::Simulated)
+    if (scenario.python || !run || run->kind == RunKind::Simulated || run->hasShapedLinks())
         return found;
     for (std::size_t index = 0; index < phases.size(); ++index) {
         const Scenario& settings = phases[index].scenario;

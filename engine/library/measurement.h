@@ -11,6 +11,14 @@
 
 namespace ringside {
 
+/// What a run on shaped links adds to its measurement.
+struct ShapedMeasurement {
+    double modelEpochSeconds = 0; ///< from a simulation of the same steps
+    double slowdown = 1;
+    bool wasHostBusy = false;
+    bool isRecorded = false; ///< shipped with the program; see recorded_points.h
+};
+
 /// What a run, or one phase of it, says about its set-up.
 struct Measurement {
     std::string setupKey;
@@ -29,6 +37,7 @@ struct Measurement {
     double samplesPerSecond = 0; ///< really processed; 0 = unknown
     std::optional<Scenario> scenario = {}; ///< of a whole run
     Outcome outcome = Outcome::Finished;
+    std::optional<ShapedMeasurement> shaped = {};
 };
 
 /// Whether a simulated run yields a Measurement.
@@ -39,13 +48,13 @@ Scenario scenarioOfSetupKey(const std::string& key, int workers);
 /// What a calibrated batch time depends on.
 std::string computeKey(const Scenario& scenario);
 /// The measurement of a whole run; nullopt if it was simulated, failed, has no complete epoch, or
-/// was changed by hand.
+/// was changed by hand. A run on shaped links needs only enough steps to measure its rate.
 std::optional<Measurement> measurementOf(const Scenario& scenario, const std::optional<RunRow>& run,
     const std::optional<EndRow>& end, const std::vector<EpochRow>& epochs,
     const std::vector<EvaluationRow>& evaluations, const std::vector<ChangeEvent>& changes,
     const PhaseTimes&, SimulatedRuns = SimulatedRuns::Skip);
-/// One measurement per undisturbed phase that has a complete epoch; none for a simulated run or
-/// Python code. They have no evaluations.
+/// One measurement per undisturbed phase that has a complete epoch; none for a simulated run,
+/// shaped links or Python code. They have no evaluations.
 std::vector<Measurement> phaseMeasurements(
     const Scenario&, const std::optional<RunRow>&, std::span<const EpochRow>, const PhaseTimes&);
 

@@ -54,18 +54,6 @@ double omittedSeconds(Scenario scenario, std::int64_t samples) {
         - simulatedSteps(withBandwidthOnly(scenario), samples).seconds);
 }
 
-std::optional<ShapingLimit> limitOfSettings(const Scenario& scenario) {
-    if (workloadOf(scenario) != Workload::Mlp || scenario.cluster.gradientBytes)
-        return ShapingLimit::Workload;
-    if (!hasStatedTimes(scenario))
-        return ShapingLimit::StatedTimes;
-    if (!scenario.faults.empty() || !scenario.changes.empty())
-        return ShapingLimit::Plans;
-    if (scenario.cluster.workers > maxShapedWorkers)
-        return ShapingLimit::Workers;
-    return std::nullopt;
-}
-
 /// Gradients must fit into their stated time, and the handling of messages into the time of the
 /// transfers. What nothing can hide must stay within 2 % of a step.
 double slowdownFor(const Scenario& scenario, const SimulatedSteps& sample, double steps) {
@@ -108,6 +96,18 @@ double packetShare(const SimulatedSteps& sample, double steps) {
 }
 
 } // namespace
+
+std::optional<ShapingLimit> limitOfSettings(const Scenario& scenario) {
+    if (workloadOf(scenario) != Workload::Mlp || scenario.cluster.gradientBytes)
+        return ShapingLimit::Workload;
+    if (!hasStatedTimes(scenario))
+        return ShapingLimit::StatedTimes;
+    if (!scenario.faults.empty() || !scenario.changes.empty())
+        return ShapingLimit::Plans;
+    if (scenario.cluster.workers > maxShapedWorkers)
+        return ShapingLimit::Workers;
+    return std::nullopt;
+}
 
 Scenario withMeasuringSteps(Scenario scenario) {
     if (limitOfSettings(scenario))

@@ -31,6 +31,8 @@ struct ShapingPlan {
     double omittedShare = 0; ///< of the predicted step, for Network and SmallMessages
 };
 
+/// The limits that need no simulation.
+std::optional<ShapingLimit> limitOfSettings(const Scenario&);
 /// Simulates a few steps, which takes milliseconds. The scenario must be valid.
 ShapingPlan shapingPlan(const Scenario&);
 /// The limit and its remedy, in English. Empty if there is none.

@@ -259,8 +259,7 @@ def measured(space: Workspace, path: Path) -> None:
         gui.do("tab", "Scaling")
         time.sleep(2)
         gui.do("click", "Measure")
-        gui.wait_for("Run 12 of")
-        gui.wait_for("Model error at 24")
+        gui.wait_for("Model error:")
         gui.do("click", "Close")
         grab(gui, path)
 

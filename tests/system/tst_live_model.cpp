@@ -1,18 +1,20 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Real runs drawn against the model in the main window.
 #include "engine/scenario/schema/scenario_json.h"
+#include "engine/shaping/shaped_network.h"
 #include "tests/support/paths.h"
-#include "tests/support/tier.h"
 #include "tests/system/command_line.h"
-#include "tests/system/fixed_calibration.h"
 #include "views/charts/chart_column.h"
 #include "views/charts/live_epoch.h"
 #include "views/figure/chart_panel.h"
 #include "views/window/main_window.h"
+#include "views/window/status_strip.h"
 
 #include <QAction>
 #include <QApplication>
+#include <QFileInfo>
 #include <QPushButton>
+#include <QScopeGuard>
 #include <QTest>
 #include <QToolButton>
 
@@ -44,6 +46,15 @@ class LiveModel : public QObject {
     bool awaitPoints(const QString& name, qsizetype count) const {
         return QTest::qWaitFor([&] { return points(name).size() == count; }, timeoutMs);
     }
+    bool click(const QString& text) const {
+        for (QPushButton* button : m_window->findChildren<QPushButton*>())
+            if (button->isVisible() && button->text().startsWith(text)) {
+                button->click();
+                return true;
+            }
+        return false;
+    }
+    QString headline() const { return m_window->findChild<StatusStrip*>()->sentence(); }
     bool awaitIdle() const {
         return QTest::qWaitFor(
             [&] { return m_window->session().state() == SessionState::Idle; }, timeoutMs);
@@ -98,22 +109,52 @@ private slots:
         QVERIFY(series->text().startsWith("Run"));
     }
 
-    void oneClickStartsATestOfTheModel() {
-        if (!isFullTier())
-            cacheFixedCalibration("measured", m_cli->path("cache"));
-        open().start();
-        const ChartPanel* chart = m_window->findChild<ChartColumn*>()->panel(ChartKind::EpochTime);
-        QPushButton* measure = nullptr;
-        for (QPushButton* button : chart->findChildren<QPushButton*>())
-            measure = button->text() == "Measure" ? button : measure;
-        QVERIFY(measure);
+    void measurePausesTheRunAndKeepsItsPointsAfterStop() {
+        if (whyShapingIsUnavailable())
+            QSKIP("needs tc and user namespaces");
+        Session& session = open();
+        session.setPace(0.03);
+        session.start();
+        QVERIFY(awaitPoints("Ring, this run", 1));
+        QVERIFY(click("Measure"));
+        QVERIFY(awaitPoints("Ring, measured", 1));
+        QVERIFY(session.paused());
+        QVERIFY(click("Stop ("));
+        QVERIFY2(headline().startsWith("Model error"), qPrintable(headline()));
+        QVERIFY(points("Ring, emulated").isEmpty());
+        const QPointF measured = points("Ring, measured").front();
+        QVERIFY(click("Measure")); // it starts afresh, and resuming the run stops it
+        QVERIFY(awaitPoints("Ring, measured", 0));
+        QVERIFY(awaitPoints("Ring, measured", 1));
+        QCOMPARE(points("Ring, measured").front().x(), measured.x());
+        m_window->bench().player->setPlaying(true);
+        QCOMPARE(m_window->findChild<QAction*>("measure")->iconText(), "Measure");
+        QVERIFY(!headline().contains("Model error"));
+    }
+
+    void measureSaysWhatItDoesNotCover() {
+        m_scenario.cluster.workers = 12;
+        open();
+        QVERIFY(click("Measure"));
         QTRY_VERIFY_WITH_TIMEOUT(
-            m_window->bench().results.showsRun() && measure->isVisibleTo(chart), timeoutMs);
-        measure->click();
-        QTRY_VERIFY_WITH_TIMEOUT(chart->figure().note.startsWith("Model error"), timeoutMs);
-        m_window->bench().setup.undoStack().undo();
-        QVERIFY(m_window->session().scenario().cluster.emulate);
-        QVERIFY(m_window->findChild<QAction*>("scalingRuns")->text().startsWith("Run"));
+            m_window->bench().notice->text().contains("up to 8 workers"), timeoutMs);
+        QVERIFY(click("Open first-run"));
+        QCOMPARE(m_window->session().scenario().cluster.workers, 4);
+    }
+
+    void aSystemWithoutShapingGetsRecordedPoints() {
+        const QByteArray path = qgetenv("PATH");
+        const auto restore = qScopeGuard([&] { qputenv("PATH", path); });
+        QVERIFY(QFile::link("/bin/false", m_cli->path("tc")));
+        qputenv("PATH", QFileInfo(m_cli->path("tc")).path().toUtf8() + ':' + path);
+        m_scenario.cluster.bandwidthBitsPerS = 5e7;
+        open();
+        QVERIFY(click("Measure"));
+        QTRY_VERIFY_WITH_TIMEOUT(m_window->bench().notice->text().contains("Measure"), timeoutMs);
+        QVERIFY(click("Show recorded points"));
+        QVERIFY(awaitPoints("Ring, recorded", 4));
+        QVERIFY(points("Ring, measured").isEmpty());
+        QVERIFY2(headline().contains("Recorded on another computer"), qPrintable(headline()));
     }
 
     void studiesAddPoints() {

@@ -204,8 +204,7 @@ void ChartColumn::showTabs() {
     m_tabs->show();
     panel(currentTab())->layout()->addWidget(m_footer);
     m_key->setVisible(currentTab() == ChartKind::Progress);
-    m_runButtons->setVisible(
-        currentTab() == ChartKind::EpochTime && isStandard(ChartKind::Progress));
+    m_runButtons->setVisible(currentTab() == ChartKind::EpochTime);
     m_footer->show();
 }
 

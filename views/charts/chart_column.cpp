@@ -42,19 +42,12 @@ ChartColumn::ChartColumn(RunResults& results, QWidget* parent)
     , m_parking(new QWidget(this))
     , m_footer(new QWidget(m_parking))
     , m_key(new ElidedLabel("secondary", m_footer))
-    , m_runButtons(new QWidget)
-    , m_measure(new QPushButton(tr("Measure"))) {
+    , m_runButtons(new QWidget) {
     m_parking->hide();
     m_key->setText(tr("● run   ― model   (in cluster time)"));
-    m_measure->setObjectName(QStringLiteral("header"));
-    m_measure->setToolTip(
-        tr("Tests the model: loads a larger example, and times it on this computer without "
-           "emulation"));
-    connect(m_measure, &QPushButton::clicked, this, &ChartColumn::modelTestWanted);
     auto* buttons = new QHBoxLayout(m_runButtons);
     buttons->setContentsMargins({});
     buttons->setSpacing(3);
-    buttons->addWidget(m_measure);
     auto* footer = new QHBoxLayout(m_footer);
     footer->setContentsMargins(12, 0, 4, 0);
     footer->addWidget(m_key, 100);
@@ -132,9 +125,10 @@ void ChartColumn::explainPoint(ArchitectureKind kind, int workers, int variant) 
         emit explainWanted(file);
 }
 
-void ChartColumn::setEpochTimeControl(QWidget* control, QMenu* options) {
+void ChartColumn::setEpochTimeControls(const QWidgetList& controls, QMenu* options) {
     m_epochTimeOptions = options;
-    m_runButtons->layout()->addWidget(control);
+    for (QWidget* control : controls)
+        m_runButtons->layout()->addWidget(control);
     if (ChartPanel* chart = panel(ChartKind::EpochTime))
         chart->addMenu(options);
 }
@@ -262,8 +256,6 @@ void ChartColumn::draw(ChartKind kind) {
         shown->isEnlarged() ? PanelSize::Enlarged : PanelSize::Normal);
     shown->setWhole(figure.whole);
     shown->setFigure(figure.onScreen);
-    if (kind == ChartKind::EpochTime)
-        m_measure->setVisible(m_results.showsEmulatedResult());
     m_due.erase(kind);
 }
 

@@ -54,8 +54,8 @@ public:
     ChartKind current() const;
     /// Asks for the current chart as a file.
     void exportCurrent();
-    /// Adds a control to the footer of the epoch-time chart. It is kept while that is closed.
-    void setEpochTimeControl(QWidget* control, QMenu* options);
+    /// Adds controls to the footer of the epoch-time chart. They are kept while that is closed.
+    void setEpochTimeControls(const QWidgetList& controls, QMenu* options);
     /// Shows the chart of the price, or starts the training that it offers.
     void openPrice();
     void setLargeText(bool large);
@@ -66,7 +66,6 @@ signals:
     void openChartsChanged();
     /// Charts may have new data. Not emitted when the animation only moves to another step.
     void dataChanged();
-    void modelTestWanted();
     /// Somebody wants this chart as a file.
     void exportWanted(ringside::ChartKind kind, const ringside::Figure& figure);
     /// Somebody wants to know why a measured epoch took what it took.
@@ -136,7 +135,6 @@ private:
     QWidget* m_footer; ///< moves with the tabs
     ElidedLabel* m_key; ///< of the live chart
     QWidget* m_runButtons;
-    QPushButton* m_measure;
     QMenu* m_epochTimeOptions = nullptr;
     ChartKind m_lastDrawn = ChartKind::StepTimes;
     QTimer m_timer;

@@ -28,9 +28,8 @@ void addCurvePoints(EpochCurves& curves, const Measurements& measurements, const
         std::set<int> counts = measurements.workerCounts(line.kind);
         counts.insert(line.setup.cluster.workers);
         for (const int workers : counts)
-            if (std::optional<Scenario> point = derive(index, workers); point
-                && (workers == line.setup.cluster.workers || measurements.point(*point)
-                    || measurements.point(*point, true))) {
+            if (std::optional<Scenario> point = derive(index, workers);
+                point && (workers == line.setup.cluster.workers || measurements.hasPoint(*point))) {
                 line.points.emplace(workers, *std::move(point));
                 curves.maxWorkers = std::max(curves.maxWorkers, workers);
             }

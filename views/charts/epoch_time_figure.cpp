@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/answer/baseline_curve.h"
 #include "engine/catalog/catalog.h"
+#include "engine/prediction/calculation.h"
 #include "engine/scenario/architectures.h"
 #include "engine/scenario/cluster/random_timing.h"
 #include "engine/scenario/sample_count.h"
@@ -8,6 +9,7 @@
 #include "engine/setup/result_names.h"
 #include "engine/words/catalog_words.h"
 #include "engine/words/number_text.h"
+#include "engine/words/verdict_words.h"
 #include "views/charts/live_epoch.h"
 #include "views/charts/model_curve.h"
 #include "views/charts/run_figures.h"
@@ -23,7 +25,6 @@
 #include <algorithm>
 #include <cmath>
 #include <map>
-#include <numeric>
 #include <ranges>
 #include <set>
 
@@ -67,10 +68,10 @@ std::vector<ModelPoint> modelPoints(
 }
 
 std::vector<MeasuredPoint> savedPoints(
-    const EpochCurves::Line& curve, const Measurements& measurements, bool simulated) {
+    const EpochCurves::Line& curve, const Measurements& measurements, PointSource source) {
     std::vector<MeasuredPoint> points;
     for (const Scenario& scenario : curve.points | std::views::values)
-        if (const std::optional<MeasuredPoint> point = measurements.point(scenario, simulated))
+        if (const std::optional<MeasuredPoint> point = measurements.point(scenario, source))
             points.push_back(*point);
     return points;
 }
@@ -141,7 +142,8 @@ void addSimulatedPoints(
     const std::size_t before = figure.series.size();
     for (const DrawnCurve& drawn : curves) {
         FigureSeries series = drawn.points(word, MarkerFilling::None);
-        for (const MeasuredPoint& point : savedPoints(drawn.curve, measurements, true)) {
+        for (const MeasuredPoint& point :
+            savedPoints(drawn.curve, measurements, PointSource::Simulation)) {
             series.points << QPointF(point.workers, point.mean);
             series.halfIntervals << point.halfInterval;
         }
@@ -159,12 +161,12 @@ void addSimulatedPoints(
 
 /// The runs of a curve. A result that is not saved as a measurement fills in where there is none.
 std::vector<MeasuredPoint> runPoints(const EpochCurves::Line& curve,
-    const Measurements& measurements, const std::vector<CurveResult>& results) {
-    std::vector<MeasuredPoint> points = savedPoints(curve, measurements, false);
+    const Measurements& measurements, PointSource source, const std::vector<CurveResult>& results) {
+    std::vector<MeasuredPoint> points = savedPoints(curve, measurements, source);
     for (const CurveResult& result : results | std::views::reverse)
         if (const int workers = result.settings.cluster.workers; !result.isDisplayed
             && supports(result.settings, Capability::BuiltInMessages)
-            && result.kind != RunKind::Simulated
+            && result.kind == kindOfProcesses(result.settings)
             && std::ranges::count(points, workers, &MeasuredPoint::workers) == 0
             && curve.contains(result.settings, measurements))
             points.push_back({.workers = workers, .runs = 1, .mean = result.seconds});
@@ -172,16 +174,33 @@ std::vector<MeasuredPoint> runPoints(const EpochCurves::Line& curve,
     return points;
 }
 
+std::vector<const Measurement*> runsOfCurve(
+    const EpochCurves::Line& curve, const Measurements& measurements, PointSource source) {
+    std::vector<const Measurement*> runs;
+    for (const Scenario& scenario : curve.points | std::views::values)
+        std::ranges::copy(measurements.runs(scenario, source), std::back_inserter(runs));
+    return runs;
+}
+
+QString pointsWord(const EpochCurves::Line& curve, const std::vector<const Measurement*>& runs) {
+    if (runs.empty() || !runs.front()->shaped)
+        return runKindText(kindOfProcesses(curve.setup));
+    return runs.front()->shaped->isRecorded ? EpochTimeFigureText::tr("recorded")
+                                            : runKindText(RunKind::Measured);
+}
+
 /// Also says what the dots are: "emulated", of how many runs each, and whether they have an
 /// interval.
 void addRunPoints(Figure& figure, const std::vector<DrawnCurve>& curves,
-    const Measurements& measurements, const std::vector<CurveResult>& results) {
+    const Measurements& measurements, PointSource source, MarkerFilling filling,
+    const std::vector<CurveResult>& results) {
     FigureLegend entry;
     int fewest = 0, most = 0;
     for (const DrawnCurve& drawn : curves) {
-        const QString word = runKindText(kindOfProcesses(drawn.curve.setup));
-        FigureSeries series = drawn.points(word, MarkerFilling::Full);
-        for (const MeasuredPoint& point : runPoints(drawn.curve, measurements, results)) {
+        const std::vector<const Measurement*> runs = runsOfCurve(drawn.curve, measurements, source);
+        const QString word = pointsWord(drawn.curve, runs);
+        FigureSeries series = drawn.points(word, filling);
+        for (const MeasuredPoint& point : runPoints(drawn.curve, measurements, source, results)) {
             series.points << QPointF(point.workers, point.mean);
             series.halfIntervals << point.halfInterval;
             series.notes << EpochTimeFigureText::tr("%1, %2: %3 per epoch, %4, runs: %5")
@@ -199,20 +218,21 @@ void addRunPoints(Figure& figure, const std::vector<DrawnCurve>& curves,
         if (std::ranges::count(figure.series, drawn.curve.name, &FigureSeries::endLabel) == 0)
             series.endLabel = drawn.curve.name;
         if (entry.word.isEmpty())
-            entry = {.word = word, .marker = drawn.marker, .whisker = entry.whisker};
+            entry = {
+                .word = word, .marker = drawn.marker, .whisker = entry.whisker, .filling = filling};
         else if (!entry.word.contains(word))
             entry.word = EpochTimeFigureText::tr("%1 or %2").arg(entry.word, word);
         figure.series.push_back(std::move(series));
-        for (const Scenario& scenario : drawn.curve.points | std::views::values)
-            for (const Measurement* kept : measurements.runs(scenario))
-                figure.runs.push_back(figureRun(*kept));
+        for (const Measurement* kept : runs)
+            figure.runs.push_back(figureRun(*kept));
     }
     if (!entry.word.isEmpty())
-        figure.legend.push_back(
-            {(std::ranges::count(figure.series, MarkerFilling::None, &FigureSeries::filling) > 0
-                    ? EpochTimeFigureText::tr("filled points are %1 runs")
-                    : EpochTimeFigureText::tr("points are %1 runs"))
-                    .arg(entry.word)});
+        figure.legend.push_back({(filling == MarkerFilling::None
+                ? EpochTimeFigureText::tr("hollow points are %1 runs")
+                : std::ranges::count(figure.series, MarkerFilling::None, &FigureSeries::filling) > 0
+                ? EpochTimeFigureText::tr("filled points are %1 runs")
+                : EpochTimeFigureText::tr("points are %1 runs"))
+                                     .arg(entry.word)});
     if (entry.whisker)
         entry.word += EpochTimeFigureText::tr(", mean of %1 runs")
                           .arg(fewest == most ? QString::number(most)
@@ -303,10 +323,16 @@ Figure drawnCurvesFigure(const Scenario& scenario, const std::vector<DrawnCurve>
     if (lines > 0)
         figure.legend.push_back({EpochTimeFigureText::tr("lines are predictions")});
     addSimulatedPoints(figure, curves, measurements);
-    addRunPoints(figure, curves, measurements, results);
+    const bool hasShapedRuns = std::ranges::any_of(curves, [&](const DrawnCurve& drawn) {
+        return !runsOfCurve(drawn.curve, measurements, PointSource::ShapedLinks).empty();
+    });
+    addRunPoints(figure, curves, measurements, PointSource::Processes,
+        hasShapedRuns ? MarkerFilling::None : MarkerFilling::Full, results);
+    addRunPoints(figure, curves, measurements, PointSource::ShapedLinks, MarkerFilling::Full, {});
     const auto displayed = std::ranges::find(results, true, &CurveResult::isDisplayed);
     if (const auto chosen = std::ranges::find(curves, true, &DrawnCurve::isChosen);
-        displayed != results.end() && chosen != curves.end())
+        displayed != results.end() && chosen != curves.end()
+        && !measurements.point(displayed->settings, PointSource::ShapedLinks))
         addDisplayedPoint(figure, *chosen, *displayed);
     if (!model.computeSeconds)
         figure.emptyText = scenario.cluster.emulate
@@ -328,6 +354,21 @@ Figure drawnCurvesFigure(const Scenario& scenario, const std::vector<DrawnCurve>
     return figure;
 }
 
+ModelTestPoint shapedTestPoint(
+    const QString& name, const Scenario& scenario, const std::vector<const Measurement*>& runs) {
+    ModelTestPoint point{.curve = name,
+        .workers = scenario.cluster.workers,
+        .whyFaster = QString::fromStdString(realLinkRemark(scenario, engineLanguage()))};
+    for (const Measurement* run : runs) {
+        const ShapedMeasurement shaped = run->shaped.value_or(ShapedMeasurement());
+        point.measuredSeconds += run->epochSeconds / double(runs.size());
+        point.modelSeconds += shaped.modelEpochSeconds / double(runs.size());
+        point.slowdown = std::max(point.slowdown, shaped.slowdown);
+        point.wasHostBusy |= shaped.wasHostBusy;
+    }
+    return point;
+}
+
 } // namespace
 
 std::vector<ArchitectureKind> measuredArchitectures(
@@ -338,7 +379,7 @@ std::vector<ArchitectureKind> measuredArchitectures(
             && std::ranges::any_of(measurements.workerCounts(row.kind), [&](int workers) {
                    const auto point = scalingVariant(
                        scenario, row.kind, workers, measurements.scopeFor(scenario));
-                   return point && (measurements.point(*point) || measurements.point(*point, true));
+                   return point && measurements.hasPoint(*point);
                }))
             kinds.push_back(row.kind);
     return kinds;
@@ -366,22 +407,24 @@ Figure epochTimeFigure(const Scenario& scenario, const Measurements& measurement
     return drawnCurvesFigure(scenario, drawn, curves.maxWorkers, measurements, equation, results);
 }
 
-QString modelErrorText(const EpochCurves& curves, const Measurements& measurements) {
-    std::vector<double> errors;
+std::vector<ModelTestPoint> modelTestPoints(
+    const EpochCurves& curves, const Measurements& measurements) {
+    std::vector<ModelTestPoint> points;
     for (const EpochCurves::Line& curve : curves.lines) {
-        if (curve.isFaint || kindOfProcesses(curve.setup) != RunKind::Measured)
+        if (curve.isFaint)
+            continue;
+        for (const auto& [workers, scenario] : curve.points)
+            if (const auto runs = measurements.runs(scenario, PointSource::ShapedLinks);
+                !runs.empty())
+                points.push_back(shapedTestPoint(curve.name, scenario, runs));
+        if (kindOfProcesses(curve.setup) != RunKind::Measured)
             continue;
         for (const ModelPoint& model : modelPoints(curve, measurements))
             if (const auto run = measurements.point(curve.points.at(model.workers)))
-                errors.push_back(
-                    100 * std::abs(deviationFromModel(run->mean, model.forecast.epochSeconds)));
+                points.push_back(
+                    {curve.name, model.workers, run->mean, model.forecast.epochSeconds});
     }
-    if (errors.size() < 3)
-        return {};
-    return EpochTimeFigureText::tr("Model error at %1 points: mean %2 %, worst %3 %")
-        .arg(errors.size())
-        .arg(qRound(std::accumulate(errors.begin(), errors.end(), 0.0) / double(errors.size())))
-        .arg(qRound(std::ranges::max(errors)));
+    return points;
 }
 
 Figure curvesFigure(const Scenario& displayed, const EpochCurves& curves,
@@ -392,8 +435,13 @@ Figure curvesFigure(const Scenario& displayed, const EpochCurves& curves,
             && std::ranges::none_of(drawn, &DrawnCurve::isChosen);
     Figure figure
         = drawnCurvesFigure(displayed, drawn, curves.maxWorkers, measurements, equation, results);
-    if (const QString error = modelErrorText(curves, measurements); !error.isEmpty())
-        figure.legend.push_back({figure.note = error});
+    const std::vector<ModelTestPoint> tested = modelTestPoints(curves, measurements);
+    QStringList remarks{modelErrorText(tested)};
+    if (wasMeasuredWhileBusy(tested))
+        remarks << EpochTimeFigureText::tr("the computer was busy");
+    remarks.removeAll(QString());
+    if (!remarks.isEmpty())
+        figure.legend.push_back({figure.note = remarks.join(QStringLiteral("; "))});
     figure.labelsAtEnds = true;
     figure.fixedStyles = curves.hasFixedStyles;
     return figure;

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "engine/answer/baseline_curve.h"
+#include "engine/answer/model_test.h"
 #include "engine/answer/price.h"
 #include "engine/record/step_window.h"
 #include "engine/scenario/run_kind.h"
@@ -65,8 +66,8 @@ struct CurveResult {
     RunKind kind = RunKind::Emulated;
     bool isDisplayed = false;
 };
-/// The mean and largest error of the curves at their measured points; empty with fewer than three.
-QString modelErrorText(const EpochCurves&, const Measurements&);
+/// The points of the curves that were timed with a clock.
+std::vector<ModelTestPoint> modelTestPoints(const EpochCurves&, const Measurements&);
 /// The same figure for these curves, each named at its end. The curve of
 /// `displayed` is emphasized.
 Figure curvesFigure(const Scenario& displayed, const EpochCurves&, const Measurements&,

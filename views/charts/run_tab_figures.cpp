@@ -102,19 +102,21 @@ void fitEpochTime(Figure& figure, RunResults& results, PanelSize) {
     for (FigureSeries& series : figure.series)
         if (series.line == Qt::DashLine)
             series.line = Qt::SolidLine;
+    const bool isTested = !modelTestPoints(results.curves(), results.measurements()).empty();
     for (FigureLegend& entry : figure.legend)
         if (entry.line == Qt::DashLine)
             entry = {RunTabFigureText::tr("lines: %1").arg(entry.word)};
-        else if (entry.marker != Marker::None && entry.filling != MarkerFilling::None)
+        else if (entry.marker != Marker::None && entry.filling != MarkerFilling::None && !isTested)
             entry = {entry.filling == MarkerFilling::Half
                     ? RunTabFigureText::tr("half filled: %1").arg(entry.word)
                     : RunTabFigureText::tr("points: %1").arg(entry.word)};
     const ChartData data = runTabData(results);
     const QString readout = epochReadout(
         {data.store, data.totals, data.store.phaseOf(data.step)}, results.measurements());
-    if (results.showsEmulatedResult()) // its label says that the points equal the model
-        figure.note.clear();
-    else if (!readout.isEmpty() && !results.tried().illustrated())
+    if (results.showsEmulatedResult()) { // it equals the model, so only other runs have an error
+        if (!isTested)
+            figure.note.clear();
+    } else if (!readout.isEmpty() && !results.tried().illustrated())
         figure.note = readout;
     if (needsLogY(figure))
         figure = withLogY(std::move(figure));

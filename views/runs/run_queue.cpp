@@ -46,6 +46,8 @@ QStringList runArguments(const RunSetRow& row, const QString& scenarioFile) {
     QStringList arguments{processes ? "run" : "simulate", scenarioFile, "--record", row.file};
     if (row.source != RunSource::Timing)
         arguments << (processes ? "--control" : "--train");
+    if (row.shapesLinks)
+        arguments << "--shaped-links";
     return arguments;
 }
 
@@ -186,7 +188,7 @@ void RunQueue::launch(RunSetRow& row) {
     QStringList arguments = runArguments(row, scenarioFile);
     if (row.scenario.python && executesCode(row.scenario) && allows(row.scenario))
         arguments << "--trust" << QString::fromStdString(codeHash(*row.scenario.python));
-    process->start(arguments, kept ? nicenessFor(row.scenario) : 0);
+    process->start(arguments, kept && !row.shapesLinks ? nicenessFor(row.scenario) : 0);
 }
 
 void RunQueue::readProgress(int id, const QJsonObject& line) {

@@ -34,6 +34,7 @@ struct RunSetRow {
     QString error;
     std::shared_ptr<const ComparedRun> run; ///< null until the file has been read
     std::optional<Measurement> measurement; ///< none without a complete epoch
+    bool shapesLinks = false; ///< for processes
 
     bool isPending() const { return state == RunState::Queued || state == RunState::Running; }
 };

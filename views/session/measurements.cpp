@@ -106,7 +106,7 @@ void Measurements::follow(const Session& session) {
 bool Measurements::take(const Measurement& measurement) {
     if (!measurement.startedAt.empty() && !m_known.insert(identityOf(measurement)).second)
         return false;
-    m_all.push_back(measurement);
+    (measurement.shaped ? m_shaped : m_all).push_back(measurement);
     if (isModelTestRun(measurement.path)) {
         std::string& begin = m_modelTests[measurement.setupKey][seriesKey(measurement.path)];
         begin = begin.empty() ? measurement.startedAt : std::min(begin, measurement.startedAt);
@@ -241,9 +241,14 @@ static std::vector<const Measurement*> longestOfEachSeed(
     return kept;
 }
 
-std::vector<const Measurement*> Measurements::runs(const Scenario& scenario, bool simulated) const {
+std::vector<const Measurement*> Measurements::runs(
+    const Scenario& scenario, PointSource source) const {
+    const bool isShaped = source == PointSource::ShapedLinks;
+    const bool isMeasured = isShaped || kindOfProcesses(scenario) == RunKind::Measured;
     std::vector<const Measurement*> found;
-    for (const auto* list : simulated ? std::vector{&m_simulated} : std::vector{&m_all, &m_phases})
+    for (const auto* list : source == PointSource::Processes
+            ? std::vector{&m_all, &m_phases}
+            : std::vector{isShaped ? &m_shaped : &m_simulated})
         for (const Measurement& run : *list)
             if (run.epochSeconds > 0 && run.architecture == scenario.architecture.kind
                 && run.workers == scenario.cluster.workers)
@@ -252,34 +257,41 @@ std::vector<const Measurement*> Measurements::runs(const Scenario& scenario, boo
         return found;
     const std::string key = keyOf(scenario);
     std::string since;
-    if (const auto tests = m_modelTests.find(key); tests != m_modelTests.end() && !m_isSelection)
+    if (const auto tests = m_modelTests.find(key);
+        tests != m_modelTests.end() && isMeasured && !m_isSelection)
         for (const auto& [series, begin] : tests->second)
             since = std::max(since, begin);
     std::erase_if(found, [&](const Measurement* run) {
         return run->setupKey != key || (run->startedAt < since && !run->machines);
     });
-    return kindOfProcesses(scenario) == RunKind::Emulated ? longestOfEachSeed(found) : found;
+    return isMeasured ? found : longestOfEachSeed(found);
 }
 
-std::optional<MeasuredPoint> Measurements::point(const Scenario& scenario, bool simulated) const {
+std::optional<MeasuredPoint> Measurements::point(
+    const Scenario& scenario, PointSource source) const {
     std::vector<double> seconds;
     double throughput = 0;
-    for (const Measurement* run : runs(scenario, simulated)) {
+    for (const Measurement* run : runs(scenario, source)) {
         seconds.push_back(run->epochSeconds);
         throughput += run->samplesPerSecond;
     }
     if (seconds.empty())
         return std::nullopt;
     MeasuredPoint found = pointOf(scenario.cluster.workers, seconds);
-    if (hasDeterministicTiming(scenario)) // repeats differ only in their number of epochs
-        found.halfInterval = 0;
+    if (source != PointSource::ShapedLinks && hasDeterministicTiming(scenario))
+        found.halfInterval = 0; // repeats differ only in their number of epochs
     found.samplesPerSecond = throughput / found.runs;
     return found;
 }
 
+bool Measurements::hasPoint(const Scenario& scenario) const {
+    return point(scenario) || point(scenario, PointSource::Simulation)
+        || point(scenario, PointSource::ShapedLinks);
+}
+
 std::set<int> Measurements::workerCounts(ArchitectureKind kind) const {
     std::set<int> counts;
-    for (const auto* list : {&m_all, &m_phases, &m_simulated})
+    for (const auto* list : {&m_all, &m_phases, &m_simulated, &m_shaped})
         for (const Measurement& run : *list)
             if (run.architecture == kind)
                 counts.insert(run.workers);

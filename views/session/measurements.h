@@ -33,6 +33,13 @@ struct MeasuredPoint {
 /// Mean and half of its 95 % interval.
 MeasuredPoint pointOf(int workers, const std::vector<double>& epochSeconds);
 
+/// The kinds of points that one scenario can have. They are never averaged with each other.
+enum class PointSource : std::uint8_t {
+    Processes, ///< as the scenario says: emulated, or measured without emulation
+    Simulation,
+    ShapedLinks,
+};
+
 /// The measurements of all kept runs.
 class Measurements : public QObject {
     Q_OBJECT
@@ -51,8 +58,8 @@ public:
     const std::vector<Measurement>& all() const { return m_all; }
     const std::vector<Measurement>& phases() const { return m_phases; }
 
-    /// A test of the performance model begins. Earlier runs of this setup no longer count in
-    /// runs() and point(), because they had another calibration and may have been disturbed.
+    /// A test of the performance model begins. Earlier measured runs of this setup no longer count
+    /// in runs() and point(), because they may have been disturbed.
     void beginModelTest(const Scenario&);
 
     /// Marks these runs as chosen by the user, as for an export, rather than taken from the
@@ -65,10 +72,13 @@ public:
     /// Whether the two are one point of a curve: they differ at most in their seed, their length,
     /// their Python code and settings without an effect.
     bool isSamePoint(const Scenario&, const Scenario&) const;
-    /// The runs and phases at that point that have a complete epoch; with `simulated`, those of
-    /// sweeps. Of emulated runs with one seed, only the longest counts.
-    std::vector<const Measurement*> runs(const Scenario&, bool simulated = false) const;
-    std::optional<MeasuredPoint> point(const Scenario&, bool simulated = false) const;
+    /// The runs and phases at that point that have an epoch time. Of emulated runs with one seed,
+    /// only the longest counts.
+    std::vector<const Measurement*> runs(
+        const Scenario&, PointSource = PointSource::Processes) const;
+    std::optional<MeasuredPoint> point(const Scenario&, PointSource = PointSource::Processes) const;
+    /// From any source.
+    bool hasPoint(const Scenario&) const;
     /// Those at which an architecture has any run.
     std::set<int> workerCounts(ArchitectureKind) const;
     /// Newest run of that architecture in this set-up and with this number of workers.
@@ -128,7 +138,7 @@ private:
     mutable Scenario m_keyed;
     mutable std::map<std::pair<ArchitectureKind, int>, std::string> m_variantKeys; ///< of m_keyed
     mutable std::deque<std::pair<Scenario, std::string>> m_keys;
-    std::vector<Measurement> m_simulated;
+    std::vector<Measurement> m_simulated, m_shaped;
     mutable std::map<std::string, std::optional<HostProfile>> m_hostProfiles; ///< by computeKey()
 };
 

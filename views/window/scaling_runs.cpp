@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/window/scaling_runs.h"
 
-#include "engine/base/usable_cores.h"
+#include "engine/answer/recorded_points.h"
 #include "engine/library/run_series.h"
 #include "engine/prediction/calibration_cache.h"
+#include "engine/results/host.h"
+#include "engine/scenario/cluster/random_timing.h"
 #include "engine/scenario/sample_count.h"
 #include "engine/scenario/schema/scenario_json.h"
 #include "engine/words/catalog_words.h"
@@ -15,6 +17,7 @@
 #include "views/figure/figure_export.h"
 #include "views/scenario/scenario_name.h"
 #include "views/session/short_simulation.h"
+#include "views/widgets/background.h"
 #include "views/widgets/enlarge_area.h"
 #include "views/widgets/save_dialog.h"
 #include "views/window/auto_calibration.h"
@@ -30,6 +33,11 @@ namespace {
 
 constexpr int scalingEpochs = 3;
 
+Scenario exampleNamed(std::string_view name) {
+    return scenarioFromJson(
+        std::ranges::find(builtInScenarios(), name, &BuiltInScenario::name)->text);
+}
+
 } // namespace
 
 ScalingRuns::ScalingRuns(Workbench& bench, ChartColumn* charts, AutoCalibration* calibration)
@@ -37,7 +45,9 @@ ScalingRuns::ScalingRuns(Workbench& bench, ChartColumn* charts, AutoCalibration*
     , m_bench(bench)
     , m_charts(charts)
     , m_calibration(calibration)
-    , m_action(bench.menus.run->addAction({}, this, &ScalingRuns::toggle))
+    , m_action(bench.menus.run->addAction({}, this, &ScalingRuns::toggleScaling))
+    , m_measure(bench.menus.run->addAction({}, this, &ScalingRuns::toggleMeasuring))
+    , m_scalingButton(makeButton(m_action))
     , m_range(makeRangeMenu())
     , m_queue(bench.paths.coordinator, bench.paths.runs) {
     m_action->setObjectName(QStringLiteral("scalingRuns"));
@@ -45,18 +55,14 @@ ScalingRuns::ScalingRuns(Workbench& bench, ChartColumn* charts, AutoCalibration*
     m_action->setToolTip(
         tr("Runs each curve in the chart at each worker count. A run lasts at most %1 epochs")
             .arg(scalingEpochs));
-    auto* button = new QPushButton;
-    button->setObjectName(QStringLiteral("header"));
-    button->setToolTip(m_action->toolTip());
-    connect(button, &QPushButton::clicked, m_action, &QAction::trigger);
-    connect(m_action, &QAction::changed, button,
-        [this, button] { button->setText(m_action->iconText()); });
+    m_measure->setObjectName(QStringLiteral("measure"));
+    m_measure->setToolTip(tr("Tests the model: times a few steps of each curve on real TCP links "
+                             "that are limited to the bandwidth of the setup"));
     auto* options = new QMenu(tr("Runs"), charts);
+    options->addAction(m_measure);
     options->addAction(m_action);
     options->addMenu(m_range);
-    options->addAction(tr("Measure the model's error"), this, &ScalingRuns::testModel);
-    connect(charts, &ChartColumn::modelTestWanted, this, &ScalingRuns::testModel);
-    charts->setEpochTimeControl(button, options);
+    charts->setEpochTimeControls({makeButton(m_measure), m_scalingButton}, options);
     m_queue.setGate([&bench, calibration](const Scenario& next) {
         return kindOfProcesses(next) != RunKind::Measured // which needs the cores for itself
             || (bench.session.state() == SessionState::Idle && !calibration->ensure());
@@ -66,11 +72,30 @@ ScalingRuns::ScalingRuns(Workbench& bench, ChartColumn* charts, AutoCalibration*
         &bench.session, &Session::stateChanged, &m_queue, &RunQueue::advance, Qt::QueuedConnection);
     connect(&bench.session, &Session::stateChanged, this, &ScalingRuns::stopDisturbedMeasurement);
     connect(&bench.setup, &SetupEdits::changed, this, &ScalingRuns::stopDisturbedMeasurement);
+    connect(&bench.session, &Session::scenarioChanged, this, &ScalingRuns::showState);
+    connect(bench.player, &LensPlayer::playingChanged, this, [this] {
+        if (!m_bench.player->isPlaying() || !m_shapesLinks)
+            return;
+        stop(); // the run and its animation would share the cores
+        emit modelTested({});
+    });
     connect(&bench.session, &Session::runReplaced, this, [this] { emit modelTested({}); });
     connect(&m_queue, &RunQueue::changed, this, &ScalingRuns::showState);
     connect(&m_queue, &RunQueue::rowEnded, this, &ScalingRuns::onRunEnded);
     connect(&m_queue, &RunQueue::runSaved, this, &ScalingRuns::runKept);
     showState();
+}
+
+QPushButton* ScalingRuns::makeButton(QAction* action) {
+    auto* button = new QPushButton;
+    button->setObjectName(QStringLiteral("header"));
+    connect(button, &QPushButton::clicked, action, &QAction::trigger);
+    connect(action, &QAction::changed, button, [action, button] {
+        button->setText(action->iconText());
+        button->setToolTip(action->toolTip());
+        button->setEnabled(action->isEnabled());
+    });
+    return button;
 }
 
 QMenu* ScalingRuns::makeRangeMenu() {
@@ -88,50 +113,145 @@ QMenu* ScalingRuns::makeRangeMenu() {
     return menu;
 }
 
-void ScalingRuns::toggle() {
-    if (m_queue.running())
-        return m_queue.clear();
-    if (needsSimulation(m_bench.session.scenario()))
-        return m_bench.say({tr("A timing study cannot be trained. What if shows it with "
-                               "up to 1,024 workers.")});
-    start(m_charts->choice().requests.curves, m_maxWorkers, scalingEpochs, newSeriesPrefix());
+void ScalingRuns::stop() {
+    const bool wasMeasuring = m_shapesLinks && m_queue.running();
+    ++m_series;
+    m_isPlanning = false;
+    m_queue.clear();
+    if (wasMeasuring)
+        showModelTest(tr("Stopped early."), {});
 }
 
-void ScalingRuns::testModel() {
+void ScalingRuns::beginSeries(int maxWorkers) {
+    emit modelTested({});
+    m_load = {};
+    m_startedFrom = m_bench.setup.scenario();
+    m_curves
+        = curvesOfRequests({m_charts->choice().requests.curves}, m_bench.measurements, maxWorkers);
+}
+
+void ScalingRuns::toggleMeasuring() {
+    if (isActive())
+        return stop();
     if (!m_bench.session.machines().list().empty())
         return m_bench.say({tr("This test is for one computer. To measure the joined machines, "
                                "choose the network “not emulated”.")});
-    constexpr int maxWorkers = 8;
-    const Scenario example = scenarioFromJson(
-        std::ranges::find(builtInScenarios(), std::string_view("measured"), &BuiltInScenario::name)
-            ->text);
-    m_queue.clear();
+    m_bench.notice->withdraw(m_measure->objectName());
+    m_bench.setup.commit();
+    beginSeries(maxMeasuredWorkers);
+    m_shapesLinks = m_isPlanning = true;
+    showState();
+    inBackground(
+        this,
+        [setup = m_startedFrom, curves = m_curves] {
+            return checkedOnThisSystem(measurePlan(setup, curves));
+        },
+        [this, series = m_series](const MeasurePlan& plan) {
+            if (series != m_series)
+                return;
+            m_isPlanning = false;
+            plan.runs.empty() ? refuse(plan) : measure(plan);
+            showState();
+        });
+}
+
+void ScalingRuns::measure(const MeasurePlan& plan) {
+    if (m_bench.session.state() != SessionState::Idle || m_bench.navigator->canPause())
+        m_bench.player->setPlaying(false);
+    m_omissions = plan.omissions;
+    std::vector<RunSetRow> rows;
+    for (const Scenario& run : plan.runs) {
+        m_bench.measurements.beginModelTest(run);
+        rows.push_back({.scenario = run, .shapesLinks = true});
+    }
+    enlargeChart();
+    emit modelTested(
+        {.lead = tr("Measuring on real links, for about %1").arg(roughText(plan.wallSeconds)),
+            .cause = tr("Keep the computer idle.") + u' ' + m_omissions});
+    m_queue.setFilePrefix(QString::fromStdString(newModelTestPrefix()));
+    m_queue.add(rows);
+}
+
+void ScalingRuns::refuse(const MeasurePlan& plan) {
+    const auto load = [this](std::string_view name) {
+        return [this, name] { m_bench.setup.loadExample(exampleNamed(name)); };
+    };
+    WindowNotice::Message message{.text = plan.omissions,
+        .fault = true,
+        .action = tr("Open first-run"),
+        .run = load("first-run"),
+        .topic = m_measure->objectName()};
+    if (plan.isUnavailable) {
+        message.action = tr("Show recorded points");
+        message.run = [this] { showRecordedPoints(); };
+        message.otherAction = tr("Open the example “measured”");
+        message.otherRun = load("measured");
+    }
+    m_bench.say(message);
+}
+
+void ScalingRuns::showRecordedPoints() {
+    const RecordedPoints& recorded = recordedPoints();
     m_bench.session.stop();
-    m_bench.setup.loadExample(example);
-    std::vector<ScenarioRequest> curves;
-    for (const ArchitectureKind kind :
-        {ArchitectureKind::Ring, ArchitectureKind::Ps, ArchitectureKind::P2p})
-        curves.push_back(m_bench.setup.request().under(kind));
-    for (const ScenarioRequest& curve : curves)
-        m_bench.measurements.beginModelTest(curve.adapted().scenario);
-    m_calibration->discard(); // the computer's speed drifts
-    start(curves, maxWorkers, example.training.epochs, newModelTestPrefix());
+    m_bench.setup.loadExample(recorded.example);
+    for (const RecordedPoints::Point& point : recorded.points)
+        m_bench.measurements.beginModelTest(point.scenario);
+    for (const RecordedPoints::Point& point : recorded.points)
+        m_bench.measurements.add({.setupKey = setupKey(point.scenario),
+            .architecture = point.scenario.architecture.kind,
+            .workers = point.scenario.cluster.workers,
+            .seed = point.scenario.seed,
+            .startedAt = utcNow(),
+            .epochSeconds = point.measuredSeconds,
+            .shaped = ShapedMeasurement{point.modelSeconds, point.slowdown, false, true}});
+    m_startedFrom = m_bench.setup.scenario();
+    m_curves = curvesOfRequests(
+        CurveSelection().curvesFor(m_bench.setup.current(), m_bench.measurements),
+        m_bench.measurements);
+    m_omissions.clear();
+    enlargeChart();
+    showModelTest(
+        recorded.originText(), tr("Command: %1").arg(QString::fromStdString(recorded.command)));
+}
+
+void ScalingRuns::enlargeChart() {
+    m_bench.tabs->select(Tab::Run);
+    m_charts->showChart(ChartKind::EpochTime);
     if (const ChartPanel& chart = m_charts->upToDate(ChartKind::EpochTime); !chart.isEnlarged())
         chart.findChild<EnlargeButton*>()->click();
 }
 
-void ScalingRuns::start(const std::vector<ScenarioRequest>& curves, int maxWorkers, int maxEpochs,
-    const std::string& filePrefix) {
+/// The headline for the points on shaped links, with these sentences around its own.
+void ScalingRuns::showModelTest(const QString& before, const QString& after) {
+    const std::vector<ModelTestPoint> points = modelTestPoints(m_curves, m_bench.measurements);
+    if (points.empty())
+        return emit modelTested({});
+    SetupAnswer answer = modelTestAnswer(points);
+    const QString summary = answer.cause.chopped(answer.details.size());
+    if (hasRandomTiming(m_startedFrom))
+        answer.details += u' '
+            + tr("Times are random, so errors refer to a simulation of the same steps, not to the "
+                 "lines.");
+    answer.details = QString(answer.details + u' ' + after).trimmed();
+    answer.cause
+        = QStringList{before, summary, m_omissions, answer.details}.join(u' ').simplified();
+    emit modelTested(answer);
+}
+
+void ScalingRuns::toggleScaling() {
+    if (isActive())
+        return stop();
+    if (needsSimulation(m_bench.session.scenario()))
+        return m_bench.say({tr("A timing study cannot be trained. What if shows it with "
+                               "up to 1,024 workers.")});
     if (const ChartPanel* chart = m_charts->panel(ChartKind::EpochTime);
         chart && !chart->isVisible())
         m_charts->showChart(ChartKind::EpochTime);
-    emit modelTested({});
-    m_load = {};
-    m_startedFrom = m_bench.setup.scenario();
-    m_curves = curvesOfRequests({curves}, m_bench.measurements, maxWorkers);
+    m_shapesLinks = false;
+    beginSeries(m_maxWorkers);
     std::vector<RunSetRow> rows;
     bool hasPoints = false;
-    for (int workers = 1; workers <= maxWorkers; ++workers)
+    for (int workers = 1; workers <= m_maxWorkers; ++workers)
         for (const EpochCurves::Line& curve : m_curves.lines)
             if (curve.points.contains(workers)) {
                 if (kindOfProcesses(curve.points.at(workers)) == RunKind::Emulated
@@ -140,7 +260,7 @@ void ScalingRuns::start(const std::vector<ScenarioRequest>& curves, int maxWorke
                     continue;
                 }
                 Scenario run = trialScenario(curve.points.at(workers));
-                run.training.epochs = std::min(run.training.epochs, maxEpochs);
+                run.training.epochs = std::min(run.training.epochs, scalingEpochs);
                 if (validate(run).empty() && stepsPerEpoch(run, assumedSampleCount(run)) > 0)
                     rows.push_back({namedAsVariant(curve.setup, run)});
             }
@@ -148,21 +268,24 @@ void ScalingRuns::start(const std::vector<ScenarioRequest>& curves, int maxWorke
         m_bench.say({hasPoints ? tr("The chart already has all these points.")
                                : tr("The scenario is not valid with any of these worker counts.")});
     m_charts->setOpen(ChartKind::EpochTime, true);
-    m_queue.setFilePrefix(QString::fromStdString(filePrefix));
+    m_queue.setFilePrefix(QString::fromStdString(newSeriesPrefix()));
     m_queue.add(rows);
 }
 
 void ScalingRuns::onRunEnded(const RunSetRow& row) {
     if (row.state == RunState::Done && row.measurement)
         m_bench.measurements.add(*row.measurement);
-    if (row.state == RunState::Failed)
+    if (row.state == RunState::Failed) {
         m_bench.say({tr("The run with %1 failed: %2")
                          .arg(workersText(row.scenario.cluster.workers), row.error),
             true});
-    else if (m_queue.running())
+        if (m_shapesLinks)
+            showModelTest(tr("Stopped early."), {});
+    } else if (m_queue.running()) {
         return;
-    else
+    } else {
         announceEnd();
+    }
     m_queue.clear();
 }
 
@@ -171,31 +294,24 @@ void ScalingRuns::stopDisturbedMeasurement() {
     if (m_bench.session.state() != SessionState::Starting
         && m_bench.setup.scenario() == m_startedFrom)
         return;
+    if (isActive() && (m_shapesLinks || !m_startedFrom.cluster.emulate))
+        stop();
     emit modelTested({});
-    if (m_queue.running() && !m_startedFrom.cluster.emulate)
-        m_queue.clear();
 }
 
 QString ScalingRuns::measuringConditions() const {
     if (!m_bench.session.machines().list().empty())
         return {};
-    const int cores = usableCores();
-    const bool wasBusy = m_load.wasBusy() || wasCalibratedWhileBusy(m_startedFrom);
-    QString load = wasBusy ? tr("The computer was busy: close other programs and measure again.")
-                           : tr("The computer was not busy otherwise.");
-    if (!isModelTestRun(m_queue.rows().front().file.toStdString()))
-        return load; // the curves of the user's scenario may be far apart
-    return (cores < m_curves.maxWorkers
-                   ? tr("The workers share %n core(s) and no network, so more workers than cores "
-                        "gain nothing, and the curves are close.",
-                       nullptr, cores)
-                   : tr("The workers share %n core(s) and no network, so the curves are close.",
-                       nullptr, cores))
-        + u' ' + load;
+    return m_load.wasBusy() || wasCalibratedWhileBusy(m_startedFrom)
+        ? tr("The computer was busy: close other programs and measure again.")
+        : tr("The computer was not busy otherwise.");
 }
 
 void ScalingRuns::announceEnd() {
-    if (const QString error = modelErrorText(m_curves, m_bench.measurements); !error.isEmpty())
+    if (m_shapesLinks)
+        showModelTest({}, {});
+    else if (const QString error = modelErrorText(modelTestPoints(m_curves, m_bench.measurements));
+             !error.isEmpty() && kindOfProcesses(m_startedFrom) == RunKind::Measured)
         emit modelTested({.lead = error, .cause = measuringConditions()});
     m_bench.say({tr("%n run(s) finished.", nullptr, int(m_queue.rows().size())), false,
         tr("Save 85 mm PDF …"), [this] { savePdf(); }, tr("Export …"),
@@ -206,9 +322,16 @@ void ScalingRuns::showState() {
     const std::vector<RunSetRow>& rows = m_queue.rows();
     const auto next = std::ranges::find_if(rows, &RunSetRow::isPending);
     const bool idle = next == rows.end();
+    const bool isMeasuring = m_shapesLinks && isActive(), isScaling = !idle && !isMeasuring;
+    const QString stopText = m_isPlanning
+        ? tr("Stop")
+        : tr("Stop (%1 of %2 done)").arg(next - rows.begin()).arg(rows.size());
     m_range->setEnabled(idle);
-    m_action->setText(idle ? tr("Run &1 to %1 workers").arg(m_maxWorkers)
-                           : tr("Stop (%1 of %2 done)").arg(next - rows.begin()).arg(rows.size()));
+    m_action->setEnabled(!isMeasuring);
+    m_action->setText(isScaling ? stopText : tr("Run &1 to %1 workers").arg(m_maxWorkers));
+    m_scalingButton->setHidden(isMeasuring || needsSimulation(m_bench.session.scenario()));
+    m_measure->setEnabled(!isScaling);
+    m_measure->setText(isMeasuring ? stopText : tr("&Measure"));
     emit progressed(
         idle ? QString() : tr("run %1 of %2").arg(next - rows.begin() + 1).arg(rows.size()));
     if (idle || next->state == RunState::Running)

@@ -3,26 +3,29 @@
 
 #include "engine/answer/setup_answer.h"
 #include "engine/base/host_load.h"
-#include "views/charts/epoch_curves.h"
+#include "views/charts/measure_plan.h"
 #include "views/runs/run_queue.h"
 #include "views/window/workbench.h"
 
 class QAction;
 class QMenu;
+class QPushButton;
 
 namespace ringside {
 
 class AutoCalibration;
 class ChartColumn;
 
-/// The button that runs 1 to N workers for each curve in the epoch-time chart. The runs use
-/// real processes, one run at a time, and are kept in the library.
+/// The buttons that add points to each curve of the epoch-time chart: *Measure*, on shaped links,
+/// and *Run 1 to N workers*. The runs use real processes, one run at a time, and are kept in the
+/// library.
 class ScalingRuns : public QObject {
     Q_OBJECT
 public:
     ScalingRuns(Workbench& bench, ChartColumn* charts, AutoCalibration* calibration);
 
-    void stop() { m_queue.clear(); }
+    /// The points of finished runs stay.
+    void stop();
 
 signals:
     /// For the status bar; empty when the runs have ended.
@@ -35,10 +38,16 @@ signals:
 
 private:
     QMenu* makeRangeMenu();
-    void start(const std::vector<ScenarioRequest>& curves, int maxWorkers, int maxEpochs,
-        const std::string& filePrefix);
-    void toggle();
-    void testModel();
+    QPushButton* makeButton(QAction*);
+    bool isActive() const { return m_isPlanning || m_queue.running(); }
+    void beginSeries(int maxWorkers);
+    void toggleScaling();
+    void toggleMeasuring();
+    void measure(const MeasurePlan&);
+    void refuse(const MeasurePlan&);
+    void showRecordedPoints();
+    void enlargeChart();
+    void showModelTest(const QString& before, const QString& after);
     void announceEnd();
     QString measuringConditions() const;
     void stopDisturbedMeasurement();
@@ -50,12 +59,18 @@ private:
     ChartColumn* m_charts;
     AutoCalibration* m_calibration;
     QAction* m_action;
+    QAction* m_measure;
+    QPushButton* m_scalingButton;
     int m_maxWorkers = 8;
     QMenu* m_range;
     RunQueue m_queue;
     Scenario m_startedFrom;
     HostLoad m_load; ///< since the start
     EpochCurves m_curves; ///< of the runs in the queue
+    int m_series = 0; ///< counts the series, so that the plan of a stopped one is dropped
+    bool m_isPlanning = false;
+    bool m_shapesLinks = false; ///< the latest series is that of Measure
+    QString m_omissions; ///< see MeasurePlan
 };
 
 } // namespace ringside
