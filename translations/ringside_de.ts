@@ -2356,10 +2356,6 @@
         <translation>das ändert, welche späten Gradienten zählen, nicht wer wartet</translation>
     </message>
     <message>
-        <source>nobody waits, but the slowdown costs %1 of the gradients per second</source>
-        <translation>niemand wartet, aber die Verlangsamung kostet %1 der Gradienten pro Sekunde</translation>
-    </message>
-    <message>
         <source>%1 instead of %2</source>
         <translation>%1 statt %2</translation>
     </message>
@@ -2568,10 +2564,6 @@
         <translation>auch bei Gossip erfasst das Warten auf %1 alle Worker</translation>
     </message>
     <message>
-        <source>nobody waits, but slow workers finish fewer gradients</source>
-        <translation>niemand wartet, aber langsame Worker schaffen weniger Gradienten</translation>
-    </message>
-    <message>
         <source>%1; bandwidth, jitter and packet loss differ too</source>
         <translation>%1; auch Bandbreite, Jitter und Paketverlust sind anders</translation>
     </message>
@@ -2600,10 +2592,6 @@
         <translation>die Latenz ist in beiden Fällen ein vernachlässigbarer Teil eines Schritts</translation>
     </message>
     <message>
-        <source>nobody waits, but making up for the missing gradients adds %1</source>
-        <translation>niemand wartet, aber das Nachholen der fehlenden Gradienten kostet %1</translation>
-    </message>
-    <message>
         <source>only in the baseline, %1</source>
         <translation>nur bei der Vergleichsbasis gilt: %1</translation>
     </message>
@@ -2630,6 +2618,22 @@
     <message>
         <source>GPipe and 1F1B have the same bubble, but GPipe stores more activations</source>
         <translation>GPipe und 1F1B haben dieselbe Blase, aber GPipe speichert mehr Aktivierungen</translation>
+    </message>
+    <message>
+        <source>making up for the slow workers&apos; missing gradients adds %1</source>
+        <translation>das Nachholen der fehlenden Gradienten langsamer Worker kostet %1</translation>
+    </message>
+    <message>
+        <source>nobody waits for slow workers, but they finish fewer gradients</source>
+        <translation>niemand wartet auf langsame Worker, aber sie liefern weniger Gradienten</translation>
+    </message>
+    <message>
+        <source>nobody waits for %1, but the slowdown costs %2 of the gradients per second</source>
+        <translation>niemand wartet auf %1, aber die Verlangsamung kostet %2 der Gradienten pro Sekunde</translation>
+    </message>
+    <message>
+        <source>%1; waiting for %2 still adds %3</source>
+        <translation>%1; das Warten auf %2 kostet weiterhin %3</translation>
     </message>
 </context>
 <context>
@@ -16385,7 +16389,7 @@ Fashion-MNIST-Bilder: Zalando SE, MIT-Lizenz.</translation>
     </message>
     <message>
         <source>Scaling</source>
-        <translation>Skalierung</translation>
+        <translation>Worker</translation>
     </message>
     <message>
         <source>● run   ― model   (in cluster time)</source>

@@ -62,7 +62,8 @@ std::string guiAdjustmentNotes(const Scenario& before, const Scenario& ran) {
         = ScenarioRequest(before).withArchitecture(ran.architecture.kind).adapted();
     const PathSet differing = changedPaths(ran, gui.scenario);
     std::string text;
-    for (const char* path : {"architecture.piece_bytes", "training.recompute"})
+    for (const char* path :
+        {"architecture.piece_bytes", "training.recompute", "architecture.data_parallel"})
         if (gui.errors.empty() && differing.contains(path))
             text += "note: by default, the GUI also adjusts "
                 + settingChangeText(path, ran, gui.scenario) + ".\n";

@@ -127,6 +127,11 @@ private:
                 && part != StepPart::Communication && change(m_main) / longer() < 0.67
                 && change(part) / longer() > 0.3)
                 return tr("%1, and %2").arg(mainPart(), partText(part));
+        for (std::size_t index = 0; index < m_own.parts.size() && !isTie(); ++index)
+            if (const auto part = static_cast<StepPart>(index); change(m_main) / longer() > 1.5
+                && change(part) / change(m_main) < -0.33
+                && std::abs(change(part)) > 0.02 * m_own.seconds)
+                return tr("%1, but %2").arg(mainPart(), partText(part));
         return mainPart();
     }
 
@@ -150,7 +155,7 @@ private:
             tr("server updates add %1"), tr("tensor allreduces add %1"),
             tr("communication adds %1"),
             waitsForNone(m_own.scenario) && waitsForNone(m_other.scenario)
-                ? tr("nobody waits, but making up for the missing gradients adds %1")
+                ? tr("making up for the slow workers' missing gradients adds %1")
                 : tr("slow workers add %1")};
         const QString subject = subjects.value(static_cast<qsizetype>(part));
         const double negligible = 1e-3 * std::abs(longer());
@@ -251,7 +256,7 @@ private:
         if (waitsForNone(own) && longer() > 0 && otherCost < 0
             && (cost < -0.01 * m_own.seconds || cost > -otherCost / 2)
             && own.cluster.stragglers != other.cluster.stragglers)
-            return tr("nobody waits, but slow workers finish fewer gradients");
+            return tr("nobody waits for slow workers, but they finish fewer gradients");
         if (isEager(m_settings.kind) && std::min(cost, otherCost) < -0.01 * m_own.seconds
             && cost + otherCost < 0)
             return cost < otherCost
@@ -263,11 +268,12 @@ private:
         if (own.cluster.stragglers == other.cluster.stragglers || !hasSlowWorkers(own))
             return {};
         if (waitsForNone(own))
-            return tr("nobody waits, but the slowdown costs %1 of the gradients per second")
-                .arg(otherCost > 0 ? tr("%1 instead of %2")
-                                         .arg(shareText(std::max(0.0, cost) / m_own.seconds),
-                                             shareText(otherCost / m_other.seconds))
-                                   : shareText(std::max(0.0, cost) / m_own.seconds));
+            return tr("nobody waits for %1, but the slowdown costs %2 of the gradients per second")
+                .arg(slowest(own),
+                    otherCost > 0 ? tr("%1 instead of %2")
+                                        .arg(shareText(std::max(0.0, cost) / m_own.seconds),
+                                            shareText(otherCost / m_other.seconds))
+                                  : shareText(std::max(0.0, cost) / m_own.seconds));
         return waitsForAll(own) && !hasSlowWorkers(other) && cost > 0
             ? tr("the others wait for %1, which adds %2 to a step of %3")
                   .arg(slowest(own), durationText(cost), durationText(m_own.seconds - cost))
@@ -350,6 +356,10 @@ private:
         if (own.loss != other.loss && own.jitterS != other.jitterS && own.latencyS != other.latencyS
             && own.bandwidthBitsPerS != other.bandwidthBitsPerS)
             return tr("%1, through bandwidth, latency, jitter and packet loss").arg(mainPart());
+        if (const double wait = m_own.part(StepPart::Stragglers);
+            waitsForAll(m_own.scenario) && wait > 0.2 * m_own.seconds)
+            return tr("%1; waiting for %2 still adds %3")
+                .arg(mainPart(), slowest(m_own.scenario), durationText(wait));
         const double compute = m_own.part(StepPart::Compute);
         return differNotably(compute, m_other.part(StepPart::Compute))
             ? QString()

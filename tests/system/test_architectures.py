@@ -66,6 +66,8 @@ class Answer(Case):
 
     def test_a_note_names_what_only_the_gui_adjusts(self):
         self.assertIn("architecture.piece_bytes", self.line("simulate first-run --architecture tree", "note"))
+        self.assertIn("architecture.data_parallel",
+                      self.line("simulate first-run --architecture pipeline --set workers=16 --set epochs=1", "note"))
 
     def test_only_the_option_gives_a_baseline(self):
         self.assertEqual(self.line("simulate first-run --set architecture.kind=ps"), "2.66 s per epoch")

@@ -43,6 +43,9 @@ RunStatus runStatus(const RunResults& results) {
     const RunStore& store = session.store();
     if (store.empty() || !results.showsRun())
         return statusBeforeRun(results);
+    if (session.state() == SessionState::Stopping && needsSimulation(store.scenario())
+        && *results.tried().shownSetup() != results.tried().latestSetup()) // that can take seconds
+        return {{.cause = startingText(session)}};
     const std::optional<RunRow>& run = store.run();
     RunStatus status{.kind = run                ? run->kind
             : needsSimulation(store.scenario()) ? RunKind::Simulated

@@ -30,12 +30,18 @@ void VariantLane::createReplay() {
     m_run = std::make_unique<RunModel>();
     m_timeline = std::make_unique<TimelineView>(m_run->navigator());
     m_opened = false;
+    m_seconds = 0;
     m_run->player()->setShown(false); // the shared clock moves it
     m_run->connectPlayback();
     m_animation->follow(m_run->navigator());
     // The player limits a moment to its step, while eager steps overlap; see onArrived().
     disconnect(m_run->player(), &LensPlayer::momentChanged, m_animation, nullptr);
     connect(m_run->navigator(), &RunNavigator::arrived, this, &VariantLane::onArrived);
+    // The shared clock waits for the other lanes, and the replay would follow the run meanwhile.
+    connect(m_run->navigator(), &RunNavigator::grown, this, [this, isPlaced = false]() mutable {
+        if (m_run->navigator()->rounds() > 0 && !std::exchange(isPlaced, true))
+            m_run->navigator()->goTo(Time::fromSeconds(m_seconds));
+    });
     connect(m_run->navigator(), &RunNavigator::grown, this, &VariantLane::grown);
     connect(m_run.get(), &RunModel::totalsChanged, this, &VariantLane::grown);
 

@@ -131,7 +131,12 @@ void paintEndLabels(QPainter& painter, const FigureChart& chart) {
     for (const EndLabel& label : labels) {
         const QColor colour = chart.colourOf(*label.series);
         const bool endsEarly = label.anchor.x() < chart.plotArea().right() - line;
-        painter.setPen(QPen(colour, 0.07 * line, endsEarly ? Qt::DotLine : Qt::SolidLine));
+        QPen leader(colour, 0.07 * line, endsEarly ? Qt::DotLine : Qt::SolidLine);
+        if (endsEarly && chart.figure().isCompact) { // it must not look like a plateau of the curve
+            leader.setColor(chart.theme().secondary);
+            leader.setDashPattern({0.2, 5});
+        }
+        painter.setPen(leader);
         painter.drawLine(label.anchor + QPointF(0.35 * line, 0),
             QPointF(left - 0.15 * line, label.top + pitch / 2));
         painter.setFont(label.font);

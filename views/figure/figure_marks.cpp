@@ -69,13 +69,15 @@ double rowCentre(const FigureChart& chart, const PlacedMark& mark) {
     const double offset = (0.2 + markRowHeight * (double(mark.row) + 0.5)) * chart.textPixels();
     if (!chart.figure().isCompact)
         return area.top() - offset;
-    const QLineF edge(
-        mark.left, area.bottom() + 1, mark.left, area.bottom() - offset - 0.6 * chart.textPixels());
+    const QRectF label(QPointF(mark.left, area.bottom() - offset - 0.6 * chart.textPixels()),
+        QPointF(mark.left + mark.width, area.bottom() + 1));
+    const QLineF edge(label.bottomLeft(), label.topLeft());
     for (const FigureSeries& series : chart.figure().series)
-        for (qsizetype i = 1; i < series.points.size(); ++i)
-            if (edge.intersects(
-                    {chart.toScene(series.points[i - 1]), chart.toScene(series.points[i])})
-                == QLineF::BoundedIntersection)
+        for (qsizetype i = 0; i < series.points.size(); ++i)
+            if (const QPointF point = chart.toScene(series.points[i]); label.contains(point)
+                || (i > 0
+                    && edge.intersects({chart.toScene(series.points[i - 1]), point})
+                        == QLineF::BoundedIntersection))
                 return area.top() + offset;
     return area.bottom() - offset;
 }
