@@ -393,10 +393,6 @@
         <translation>Hier hat jede GPU ihren eigenen Netzwerk-Link, auch in der Vergleichsbasis.</translation>
     </message>
     <message>
-        <source>Summing within each node first would divide the server traffic by %1.</source>
-        <translation>Vorheriges Summieren in jedem Knoten würde den Serververkehr durch %1 teilen.</translation>
-    </message>
-    <message>
         <source>The baseline does not overlap communication.</source>
         <translation>Die Vergleichsbasis überlappt die Kommunikation nicht.</translation>
     </message>
@@ -419,6 +415,10 @@
     <message>
         <source>no slowdown</source>
         <translation>keine Verlangsamung</translation>
+    </message>
+    <message>
+        <source>Each GPU has its own link here. Summing within each node first would divide the server traffic by %1.</source>
+        <translation>Hier hat jede GPU eine eigene Verbindung. Vorheriges Summieren in jedem Knoten würde den Serververkehr durch %1 teilen.</translation>
     </message>
 </context>
 <context>
@@ -1151,12 +1151,12 @@
         <translation>Die Hyperebenen-Regression aus arXiv 1908.04207 auf echten TCP-Verbindungen, mit der kürzesten und der längsten Verzögerung des Artikels. In jedem Schritt wird ein zufälliger von acht Workern verzögert. Jeder Lauf hat 48 statt 768 Schritte, und die Hyperebene hat 256 statt 8.192 Dimensionen.</translation>
     </message>
     <message>
-        <source>Wins within a node when the network is slow.</source>
-        <translation>Gewinnt innerhalb eines Knotens bei langsamem Netz.</translation>
-    </message>
-    <message>
         <source>Used for large gradients: it sends the fewest bytes possible, all to one neighbour.</source>
         <translation>Für große Gradienten: Er sendet so wenige Bytes wie möglich, alle an einen Nachbarn.</translation>
+    </message>
+    <message>
+        <source>Wins when the links between nodes are slow.</source>
+        <translation>Gewinnt bei langsamen Verbindungen zwischen den Knoten.</translation>
     </message>
 </context>
 <context>
@@ -2564,10 +2564,6 @@
         <translation>auch bei Gossip erfasst das Warten auf %1 alle Worker</translation>
     </message>
     <message>
-        <source>%1; bandwidth, jitter and packet loss differ too</source>
-        <translation>%1; auch Bandbreite, Jitter und Paketverlust sind anders</translation>
-    </message>
-    <message>
         <source>%1; the bandwidth differs too</source>
         <translation>%1; auch die Bandbreite ist anders</translation>
     </message>
@@ -2592,10 +2588,6 @@
         <translation>die Latenz ist in beiden Fällen ein vernachlässigbarer Teil eines Schritts</translation>
     </message>
     <message>
-        <source>only in the baseline, %1</source>
-        <translation>nur bei der Vergleichsbasis gilt: %1</translation>
-    </message>
-    <message>
         <source>workers reach the server at different times, so its link is idle less often</source>
         <translation>die Worker erreichen den Server zu verschiedenen Zeiten, sodass seine Verbindung seltener ungenutzt ist</translation>
     </message>
@@ -2606,10 +2598,6 @@
     <message>
         <source>in the baseline, more workers are late and keep computing during the allreduce, so less time is lost to it</source>
         <translation>bei der Vergleichsbasis sind mehr Worker spät und rechnen während des Allreduce weiter, sodass es weniger Zeit kostet</translation>
-    </message>
-    <message>
-        <source>a straggler slows only its own stage, so %1</source>
-        <translation>ein Straggler bremst nur seine eigene Stufe: %1</translation>
     </message>
     <message>
         <source>a round starts as soon as one worker is ready, whereas the baseline waits for more</source>
@@ -2634,6 +2622,18 @@
     <message>
         <source>%1; waiting for %2 still adds %3</source>
         <translation>%1; das Warten auf %2 kostet weiterhin %3</translation>
+    </message>
+    <message>
+        <source>%1 per step in the baseline, and almost nothing here</source>
+        <translation>%1 pro Schritt bei der Vergleichsbasis und hier fast nichts</translation>
+    </message>
+    <message>
+        <source>%1, because the other stages keep working meanwhile</source>
+        <translation>%1, weil die anderen Stufen währenddessen weiterarbeiten</translation>
+    </message>
+    <message>
+        <source>nobody waits for %1, and %2</source>
+        <translation>niemand wartet auf %1, und %2</translation>
     </message>
 </context>
 <context>
@@ -12458,10 +12458,6 @@
         <translation>ausgelassen</translation>
     </message>
     <message>
-        <source>sum over 1 to %1 workers</source>
-        <translation>Summe über 1 bis %1 Worker</translation>
-    </message>
-    <message>
         <source>into the server, per step</source>
         <translation>zum Server, pro Schritt</translation>
     </message>
@@ -12748,6 +12744,18 @@
     <message>
         <source>waited in this step</source>
         <translation>im Schritt gewartet</translation>
+    </message>
+    <message>
+        <source>%1 of %2 workers</source>
+        <translation>%1 von %2 Workern</translation>
+    </message>
+    <message>
+        <source>contribute to this sum</source>
+        <translation>tragen zur Summe bei</translation>
+    </message>
+    <message>
+        <source>chunk passed 1 to %1 workers</source>
+        <translation>Chunk war bei 1 bis %1 Workern</translation>
     </message>
 </context>
 <context>
@@ -16058,6 +16066,10 @@ Kein einzelner Worker war Letzter.</translation>
     <message>
         <source>Try %1.</source>
         <translation>Ausprobieren: %1.</translation>
+    </message>
+    <message>
+        <source>Wins only with smaller gradients and high latency.</source>
+        <translation>Gewinnt nur bei kleineren Gradienten und hoher Latenz.</translation>
     </message>
 </context>
 <context>

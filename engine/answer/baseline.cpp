@@ -186,8 +186,8 @@ QString caveatText(const ComparedSetup& setup) {
     if (differInUnusedNetwork(other, own))
         return BaselineText::tr("All workers share one node, so they do not use the network.");
     if (losesNodes(setup.request, own) && hasServers(ours.kind))
-        return BaselineText::tr(
-            "Summing within each node first would divide the server traffic by %1.")
+        return BaselineText::tr("Each GPU has its own link here. Summing within each node first "
+                                "would divide the server traffic by %1.")
             .arg(setup.request.scenario().cluster.gpusPerNode.value_or(1));
     if (losesNodes(setup.request, own) && ours.kind != theirs.kind)
         return BaselineText::tr("Here each GPU has its own network link, also in the baseline.");

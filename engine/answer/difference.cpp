@@ -92,6 +92,11 @@ private:
     }
     bool hasOtherKind() const { return m_settings.kind != m_otherSettings.kind; }
 
+    bool skipsSlowWorkers() const {
+        return isEager(m_settings.kind) && waitsForNone(m_own.scenario)
+            && waitsForAll(m_other.scenario) && hasSlowWorkers(m_own.scenario) && longer() < 0;
+    }
+
     /// Real models overlap by default, but a baseline does not if the technique cannot.
     bool bothLackOverlap() const {
         return workloadPresetOf(m_own.scenario) && !supports(m_own.scenario, Capability::GpuCosts)
@@ -163,8 +168,8 @@ private:
             return tr("a step takes %1 instead of %2")
                 .arg(durationText(m_own.seconds), durationText(m_other.seconds));
         if (own < negligible)
-            return tr("only in the baseline, %1")
-                .arg(subject.arg(tr("%1 per step").arg(durationText(other))));
+            return subject.arg(tr("%1 per step in the baseline, and almost nothing here")
+                                   .arg(durationText(other)));
         return subject.arg(other < negligible
                 ? tr("%1 per step").arg(durationText(own))
                 : tr("%1 per step instead of %2").arg(durationText(own), durationText(other)));
@@ -250,6 +255,10 @@ private:
         if (m_main != StepPart::Stragglers || isTie())
             return {};
         const Scenario &own = m_own.scenario, &other = m_other.scenario;
+        if (longer() < 0 && hasFeature(m_settings.kind, HasStages)
+            && !splitsModel(m_otherSettings.kind)
+            && own.cluster.stragglers == other.cluster.stragglers)
+            return tr("%1, because the other stages keep working meanwhile").arg(mainPart());
         if (own.cluster == other.cluster)
             return whoIsAwaited();
         const double cost = m_own.part(m_main), otherCost = m_other.part(m_main);
@@ -291,9 +300,6 @@ private:
                 .arg(m_otherSettings.quorum);
         if (!hasOtherKind())
             return {};
-        if (longer() < 0 && hasFeature(m_settings.kind, HasStages)
-            && !splitsModel(m_otherSettings.kind))
-            return tr("a straggler slows only its own stage, so %1").arg(mainPart());
         if (longer() > 0)
             return waitsForAll(other) ? QString()
                 : waitsForAll(own)    ? tr("the others always wait for %1").arg(name)
@@ -330,8 +336,10 @@ private:
         for (const auto rule :
             {&DifferenceWriter::overlap, &DifferenceWriter::asynchrony,
                 &DifferenceWriter::serverLink, &DifferenceWriter::period, &DifferenceWriter::split})
-            if (QString clause = (this->*rule)(); !clause.isEmpty())
-                return clause;
+            if (const QString clause = (this->*rule)(); !clause.isEmpty())
+                return skipsSlowWorkers()
+                    ? tr("nobody waits for %1, and %2").arg(slowest(m_own.scenario), clause)
+                    : clause;
         return hopsAndBytes();
     }
 
@@ -339,6 +347,9 @@ private:
         const ClusterSettings &own = m_own.scenario.cluster, &other = m_other.scenario.cluster;
         if (isTie() || m_settings != m_otherSettings)
             return {};
+        if (own.loss != other.loss && own.jitterS != other.jitterS && own.latencyS != other.latencyS
+            && own.bandwidthBitsPerS != other.bandwidthBitsPerS)
+            return tr("%1, through bandwidth, latency, jitter and packet loss").arg(mainPart());
         const double latency
             = m_own.hops * (own.latencyS + own.jitterS - other.latencyS - other.jitterS);
         if (rackCount(own) == 1 && rackCount(other) == 1 && m_own.hops > 1
@@ -347,15 +358,10 @@ private:
             const QString hops = tr("each of a step's %1 hops has %2 of latency instead of %3")
                                      .arg(threeDigits(m_own.hops), durationText(own.latencyS),
                                          durationText(other.latencyS));
-            return own.loss != other.loss
-                ? tr("%1; bandwidth, jitter and packet loss differ too").arg(hops)
-                : own.bandwidthBitsPerS != other.bandwidthBitsPerS
+            return own.bandwidthBitsPerS != other.bandwidthBitsPerS
                 ? tr("%1; the bandwidth differs too").arg(hops)
                 : hops;
         }
-        if (own.loss != other.loss && own.jitterS != other.jitterS && own.latencyS != other.latencyS
-            && own.bandwidthBitsPerS != other.bandwidthBitsPerS)
-            return tr("%1, through bandwidth, latency, jitter and packet loss").arg(mainPart());
         if (const double wait = m_own.part(StepPart::Stragglers);
             waitsForAll(m_own.scenario) && wait > 0.2 * m_own.seconds)
             return tr("%1; waiting for %2 still adds %3")

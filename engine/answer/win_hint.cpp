@@ -32,7 +32,7 @@ std::optional<Advantage> advantageOver(const Scenario& setup, const Scenario& ba
             return Advantage{LowBandwidth,
                 hasFeature(own.kind, HasStages)
                     ? QT_TRANSLATE_NOOP("Catalog", "Wins when the network is slow.")
-                    : QT_TRANSLATE_NOOP("Catalog", "Wins within a node when the network is slow.")};
+                    : QT_TRANSLATE_NOOP("Catalog", "Wins when the links between nodes are slow.")};
         const bool isPeer = own.kind == ArchitectureKind::Ring
             && familyOf(other.kind) == Family::Allreduce
             && topologyOf(other.kind) != Topology::Racks;
@@ -178,7 +178,8 @@ WinHint winHint(const ComparedSetup& setup, const AnswerEstimator& estimate) {
         return {};
     const Baseline& baseline = *setup.baseline;
     const std::optional<Advantage> advantage = advantageOver(setup.scenario, baseline.scenario);
-    if (!advantage || timeRatio(setup, estimate).value_or(0) <= winningRatio)
+    const double ratio = advantage ? timeRatio(setup, estimate).value_or(0) : 0;
+    if (!advantage || ratio <= winningRatio)
         return {};
     WinHint hint{QCoreApplication::translate("Catalog", std::string(advantage->text).c_str())};
     for (const Choice& change : changesToward(advantage->condition, setup.scenario)) {
@@ -193,6 +194,8 @@ WinHint winHint(const ComparedSetup& setup, const AnswerEstimator& estimate) {
             break;
         }
     }
+    if (!hint.offer && advantage->condition == WinCondition::HighLatency && ratio > 2)
+        hint.condition = WinHintText::tr("Wins only with smaller gradients and high latency.");
     return hint;
 }
 

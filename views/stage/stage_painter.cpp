@@ -207,11 +207,12 @@ void StagePainter::omitContributions() {
 }
 
 void StagePainter::paintContributions(QPainter& painter, const StageFrame& frame) const {
-    if (!m_marksContributions || frame.isUnfinished)
+    if (frame.isUnfinished)
         return;
     for (const NodeFrame& node : frame.nodes) {
         const Contribution contribution = node.contribution.value_or(Contribution::Pending);
         if (node.dead || contribution == Contribution::Pending
+            || (!m_marksContributions && contribution != Contribution::Skipped)
             || std::size_t(node.rank) >= m_layout.cards.size())
             continue;
         const QRectF box = m_layout.contributionRect(m_layout.cards[std::size_t(node.rank)]);

@@ -42,7 +42,7 @@ public:
         std::erase_if(
             m_key, [&texts](const KeyEntry& entry) { return texts.contains(entry.text); });
     }
-    /// Leaves out the workers' contribution marks and their key entries.
+    /// Leaves out the key of contributions, and their marks apart from the cross for a skipped one.
     void omitContributions();
     /// Leaves the right end of the header free for a button.
     void reserveCorner(double width) { m_cornerWidth = width; }

@@ -74,7 +74,7 @@ public:
     /// The whole picture in sentences.
     QString description() const;
     /// Whether each worker has a mark for its contribution to a partial allreduce. Off where a
-    /// panel shows them. Exported pictures always have them.
+    /// panel shows them; only skipped ones then have a mark. Exported pictures always have them.
     void setMarksContributions(bool);
     /// Clicks select in it, and what is selected elsewhere is marked here. It outlives the view.
     void setSelection(Selection*);

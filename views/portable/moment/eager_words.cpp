@@ -50,6 +50,14 @@ public:
 
 private:
     std::pair<QString, QString> rule() const {
+        const auto skipped = std::ranges::count_if(m_frame.nodes, [](const NodeFrame& node) {
+            return !node.dead && node.contribution == Contribution::Skipped;
+        });
+        if (begun() && everybodyTaken() && skipped > 0)
+            return {StageText::tr("%1 of %2 workers")
+                        .arg(living() - static_cast<int>(skipped))
+                        .arg(living()),
+                StageText::tr("contribute to this sum")};
         const QString starts = StageText::tr("starts the sum");
         if (isFull())
             return {StageText::tr("The last to finish"), starts};

@@ -109,7 +109,7 @@ KeyEntry keyEntry(Contribution contribution) {
 }
 
 KeyEntry sumScaleEntry(int workers) {
-    return {sumScaleSymbol(workers), StageText::tr("sum over 1 to %1 workers").arg(workers)};
+    return {sumScaleSymbol(workers), StageText::tr("chunk passed 1 to %1 workers").arg(workers)};
 }
 
 KeyEntry cutLinkEntry() {
