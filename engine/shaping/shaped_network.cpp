@@ -12,7 +12,6 @@
 #include <cmath>
 #include <csignal>
 #include <cstring>
-#include <fstream>
 #include <sstream>
 
 namespace ringside {
@@ -44,11 +43,13 @@ std::string unavailableText(Cause cause, const std::string& detail) {
 }
 
 Cause causeOfRefusal() {
-    int isRestricted = 0;
-    std::ifstream("/proc/sys/kernel/apparmor_restrict_unprivileged_userns") >> isRestricted;
+    const UniqueFd setting(
+        open("/proc/sys/kernel/apparmor_restrict_unprivileged_userns", O_RDONLY | O_CLOEXEC));
+    char digit = '0';
+    const bool isRestricted = read(setting.get(), &digit, 1) == 1 && digit != '0';
     const bool isContainer
         = access("/.dockerenv", F_OK) == 0 || access("/run/.containerenv", F_OK) == 0;
-    return isRestricted != 0 && !isContainer ? Cause::AppArmor : Cause::Forbidden;
+    return isRestricted && !isContainer ? Cause::AppArmor : Cause::Forbidden;
 }
 
 /// Debian leaves sbin out of an ordinary user's PATH.
