@@ -4128,6 +4128,10 @@
         <source>the computer was busy</source>
         <translation>der Computer war ausgelastet</translation>
     </message>
+    <message>
+        <source>measurements are from real TCP links, after start-up, slowed down up to %1× and scaled back</source>
+        <translation>die Messungen stammen von echten TCP-Verbindungen, nach dem Anlauf, bis zu %1× verlangsamt und zurückgerechnet</translation>
+    </message>
 </context>
 <context>
     <name>EquationText</name>
@@ -6947,20 +6951,8 @@
         <translation>Modellfehler: Median %1 %, max. %2 %</translation>
     </message>
     <message>
-        <source>Model error: median %1 %, worst %2 %. The predicted order held</source>
-        <translation>Modellfehler: Median %1 %, max. %2 %. Die Rangfolge stimmt</translation>
-    </message>
-    <message>
-        <source>Model error: median %1 %, worst %2 %. The predicted order failed</source>
-        <translation>Modellfehler: Median %1 %, max. %2 %. Die Rangfolge stimmt nicht</translation>
-    </message>
-    <message>
         <source>The computer was busy: close other programs and measure again.</source>
         <translation>Der Computer war ausgelastet: Schließen Sie andere Programme und messen Sie erneut.</translation>
-    </message>
-    <message>
-        <source>No predictions differ by over a tenth, so no order was tested.</source>
-        <translation>Keine Vorhersagen unterscheiden sich um über ein Zehntel, daher wurde keine Rangfolge geprüft.</translation>
     </message>
     <message>
         <source>The order held in %1 of %2 pairs whose predictions differ by over a tenth.</source>
@@ -6969,6 +6961,30 @@
     <message>
         <source>Recorded on another computer (%1).</source>
         <translation>Auf einem anderen Computer aufgezeichnet (%1).</translation>
+    </message>
+    <message>
+        <source>Too few points to test the model</source>
+        <translation>Zu wenige Punkte, um das Modell zu prüfen</translation>
+    </message>
+    <message>
+        <source>%1, on a busy computer</source>
+        <translation>%1, bei ausgelastetem Computer</translation>
+    </message>
+    <message>
+        <source>%1. The predicted order held</source>
+        <translation>%1. Die Rangfolge stimmt</translation>
+    </message>
+    <message>
+        <source>%1. The predicted order failed</source>
+        <translation>%1. Die Rangfolge stimmt nicht</translation>
+    </message>
+    <message>
+        <source>No two of these points should differ by over a tenth, so no order was tested.</source>
+        <translation>Keine zwei dieser Punkte sollten sich um über ein Zehntel unterscheiden, daher wurde keine Rangfolge geprüft.</translation>
+    </message>
+    <message>
+        <source>Real TCP, slowed down %1× and scaled back. The time includes start-up, and transfers count as waiting.</source>
+        <translation>Echtes TCP, %1× verlangsamt und zurückgerechnet. Die Zeit enthält den Anlauf, und Übertragungen zählen als Warten.</translation>
     </message>
 </context>
 <context>
@@ -14801,6 +14817,14 @@
         <source>On one computer, computing and communication use the same cores, so the difference cannot be split into causes.</source>
         <translation>Auf einem einzelnen Rechner nutzen Berechnung und Kommunikation dieselben Kerne. Die Differenz lässt sich daher nicht nach Ursachen aufteilen.</translation>
     </message>
+    <message>
+        <source>The run used shaped links. This time includes its start-up, which the points of Measure exclude.</source>
+        <translation>Der Lauf nutzte gedrosselte Verbindungen. Diese Zeit enthält seinen Anlauf, die Punkte von „Messen“ dagegen nicht.</translation>
+    </message>
+    <message>
+        <source>The computer was busy, which can look like a slower link.</source>
+        <translation>Der Computer war ausgelastet, was wie eine langsamere Verbindung aussehen kann.</translation>
+    </message>
 </context>
 <context>
     <name>ThroughputFigure</name>
@@ -20568,10 +20592,6 @@ bei %2</translation>
         <translation>first-run öffnen</translation>
     </message>
     <message>
-        <source>Show recorded points</source>
-        <translation>Aufgezeichnete Punkte zeigen</translation>
-    </message>
-    <message>
         <source>Open the example “measured”</source>
         <translation>Beispiel „measured“ öffnen</translation>
     </message>
@@ -20588,8 +20608,12 @@ bei %2</translation>
         <translation>Stopp</translation>
     </message>
     <message>
-        <source>&amp;Measure</source>
-        <translation>M&amp;essen</translation>
+        <source>Show recorded points of first-run</source>
+        <translation>Aufgezeichnete Punkte von first-run zeigen</translation>
+    </message>
+    <message>
+        <source>Measure</source>
+        <translation>Messen</translation>
     </message>
 </context>
 <context>

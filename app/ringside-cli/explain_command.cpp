@@ -41,7 +41,7 @@ std::string waterfallTable(const Residuals& found) {
         if (found.has(GapPart(part)))
             table.add({"  " + std::string(gapPartIds[part]), signedText(found.gap[part]),
                 shareText(found.gap[part], whole)});
-    table.add({std::string(runKindIds[static_cast<std::size_t>(kindOfProcesses(found.scenario))]),
+    table.add({std::string(runKindIds[static_cast<std::size_t>(found.kind)]),
         fixedText(found.measuredSeconds, 4), deviationText(found.deviation())});
     if (found.isOneComputer)
         return table.text();

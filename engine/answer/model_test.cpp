@@ -15,6 +15,8 @@ namespace ringside {
 
 namespace {
 
+constexpr std::size_t minTestPoints = 3;
+
 struct ModelTestText {
     Q_DECLARE_TR_FUNCTIONS(ModelTest)
 };
@@ -89,7 +91,7 @@ bool wasMeasuredWhileBusy(std::span<const ModelTestPoint> points) {
 }
 
 QString modelErrorText(std::span<const ModelTestPoint> points) {
-    if (points.size() < 3)
+    if (points.size() < minTestPoints)
         return {};
     return ModelTestText::tr("Model error at %1 points: median %2 %, worst %3 %")
         .arg(QString::number(points.size()), wholePercent(medianModelError(points)),
@@ -98,27 +100,29 @@ QString modelErrorText(std::span<const ModelTestPoint> points) {
 
 SetupAnswer modelTestAnswer(std::span<const ModelTestPoint> points) {
     const OrderTest order = testOrder(points);
-    const QString text = order.pairs == 0
-        ? ModelTestText::tr("Model error: median %1 %, worst %2 %")
-        : order.failures == 0
-        ? ModelTestText::tr("Model error: median %1 %, worst %2 %. The predicted order held")
-        : ModelTestText::tr("Model error: median %1 %, worst %2 %. The predicted order failed");
-    QStringList sentences;
-    if (wasMeasuredWhileBusy(points))
-        sentences << ModelTestText::tr(
-            "The computer was busy: close other programs and measure again.");
-    sentences << order.firstFailure << worstPointText(worstPoint(points));
+    const bool wasBusy = wasMeasuredWhileBusy(points);
+    QString lead = ModelTestText::tr("Model error: median %1 %, worst %2 %")
+                       .arg(wholePercent(medianModelError(points)),
+                           wholePercent(modelErrorOf(worstPoint(points))));
+    if (points.size() < minTestPoints)
+        lead = ModelTestText::tr("Too few points to test the model");
+    else if (wasBusy)
+        lead = ModelTestText::tr("%1, on a busy computer").arg(lead);
+    else if (order.pairs > 0)
+        lead = (order.failures == 0 ? ModelTestText::tr("%1. The predicted order held")
+                                    : ModelTestText::tr("%1. The predicted order failed"))
+                   .arg(lead);
     const QString details = order.pairs == 0
-        ? ModelTestText::tr("No predictions differ by over a tenth, so no order was tested.")
+        ? ModelTestText::tr(
+            "No two of these points should differ by over a tenth, so no order was tested.")
         : ModelTestText::tr(
             "The order held in %1 of %2 pairs whose predictions differ by over a tenth.")
               .arg(QString::number(order.pairs - order.failures), QString::number(order.pairs));
-    sentences << slowdownText(points) << details;
-    sentences.removeAll(QString());
-    return {.lead = text.arg(wholePercent(medianModelError(points)),
-                wholePercent(modelErrorOf(worstPoint(points)))),
-        .cause = sentences.join(u' '),
-        .details = details};
+    const QStringList sentences{wasBusy
+            ? ModelTestText::tr("The computer was busy: close other programs and measure again.")
+            : order.firstFailure,
+        worstPointText(worstPoint(points)), slowdownText(points), details};
+    return {.lead = lead, .cause = sentences.join(u' ').simplified(), .details = details};
 }
 
 } // namespace ringside

@@ -25,7 +25,7 @@ bool wasMeasuredWhileBusy(std::span<const ModelTestPoint>);
 QString modelErrorText(std::span<const ModelTestPoint>);
 
 /// The model's error, and whether the order of the curves held wherever their predictions differ by
-/// over a tenth. There must be at least one point.
+/// over a tenth. A busy computer gives no verdict on the order. There must be at least one point.
 SetupAnswer modelTestAnswer(std::span<const ModelTestPoint>);
 
 } // namespace ringside

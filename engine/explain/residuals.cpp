@@ -224,6 +224,13 @@ Residuals residualsOf(const std::string& runPath, const Calibration& given) {
     const RunRow& run = rows.context.run;
     const Calibration calibration = calibrationOf(runPath, given);
     found.scenario = RunReader(runPath).scenario();
+    found.kind = run.kind;
+    if (run.hasShapedLinks())
+        found.notes.emplace_back(
+            "The run used shaped links. This time includes its start-up, which "
+            "the points of Measure exclude.");
+    if (run.hostBusy)
+        found.notes.emplace_back("The computer was busy, which can look like a slower link.");
     const Scenario linked = withHostLink(found.scenario, calibration);
     const double compute = computeSecondsFor(found.scenario, linked, run, calibration);
     found.source = isStated(linked) && linked == found.scenario ? "stated in the scenario"

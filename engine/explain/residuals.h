@@ -4,6 +4,7 @@
 #include "engine/explain/calibration.h"
 #include "engine/prediction/epoch_estimate.h"
 #include "engine/results/run_verdict.h"
+#include "engine/scenario/run_kind.h"
 
 #include <nlohmann/json_fwd.hpp>
 
@@ -58,6 +59,7 @@ struct Residuals {
     /// whole gap is then unexplained.
     bool isOneComputer = false;
     std::vector<std::string> notes;
+    RunKind kind = RunKind::Emulated;
 
     /// The compute time of one batch that the model uses.
     double batchSeconds() const { return constants.computeSeconds / constants.accumulationSteps; }

@@ -28,6 +28,10 @@ namespace {
         "and latency. Run ringside-cli calibrate to measure them."),
     QT_TRANSLATE_NOOP("Theory", "stated in the scenario"),
     QT_TRANSLATE_NOOP("Theory",
+        "The run used shaped links. This time includes its start-up, which the points of Measure "
+        "exclude."),
+    QT_TRANSLATE_NOOP("Theory", "The computer was busy, which can look like a slower link."),
+    QT_TRANSLATE_NOOP("Theory",
         "On one computer, computing and communication use the same cores, so the difference cannot "
         "be split into causes."),
     QT_TRANSLATE_NOOP(

@@ -102,6 +102,7 @@ class Shaping(Case):
             self.assertGreater(links["slowdown"], 1)
             self.assertNotEqual(links["epoch_s"], links["model_epoch_s"])
             self.assertIn(f"slowed down {links['slowdown']:.0f} times", self.cli(f"inspect {kind}.ringside").stdout)
+            self.assertNotIn("emulated", self.cli(f"explain {kind}.ringside").stdout)
 
     def test_the_model_of_a_few_steps_is_the_closed_form(self):
         links = self.json(f"{RUN} --set steps=3")["shaped_links"]

@@ -120,7 +120,7 @@ private slots:
         QVERIFY(awaitPoints("Ring, measured", 1));
         QVERIFY(session.paused());
         QVERIFY(click("Stop ("));
-        QVERIFY2(headline().startsWith("Model error"), qPrintable(headline()));
+        QVERIFY2(headline().contains("Stopped early"), qPrintable(headline()));
         QVERIFY(points("Ring, emulated").isEmpty());
         const QPointF measured = points("Ring, measured").front();
         QVERIFY(click("Measure")); // it starts afresh, and resuming the run stops it
@@ -129,7 +129,7 @@ private slots:
         QCOMPARE(points("Ring, measured").front().x(), measured.x());
         m_window->bench().player->setPlaying(true);
         QCOMPARE(m_window->findChild<QAction*>("measure")->iconText(), "Measure");
-        QVERIFY(!headline().contains("Model error"));
+        QVERIFY(!headline().contains("Stopped early"));
     }
 
     void measureSaysWhatItDoesNotCover() {

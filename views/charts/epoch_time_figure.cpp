@@ -182,6 +182,16 @@ std::vector<const Measurement*> runsOfCurve(
     return runs;
 }
 
+/// 0 without runs on shaped links.
+double maxShapingSlowdown(const std::vector<DrawnCurve>& curves, const Measurements& measurements) {
+    double slowdown = 0;
+    for (const DrawnCurve& drawn : curves)
+        for (const Measurement* run :
+            runsOfCurve(drawn.curve, measurements, PointSource::ShapedLinks))
+            slowdown = std::max(slowdown, run->shaped.value_or(ShapedMeasurement()).slowdown);
+    return slowdown;
+}
+
 QString pointsWord(const EpochCurves::Line& curve, const std::vector<const Measurement*>& runs) {
     if (runs.empty() || !runs.front()->shaped)
         return runKindText(kindOfProcesses(curve.setup));
@@ -323,12 +333,16 @@ Figure drawnCurvesFigure(const Scenario& scenario, const std::vector<DrawnCurve>
     if (lines > 0)
         figure.legend.push_back({EpochTimeFigureText::tr("lines are predictions")});
     addSimulatedPoints(figure, curves, measurements);
-    const bool hasShapedRuns = std::ranges::any_of(curves, [&](const DrawnCurve& drawn) {
-        return !runsOfCurve(drawn.curve, measurements, PointSource::ShapedLinks).empty();
-    });
+    const double slowdown = maxShapingSlowdown(curves, measurements);
+    const bool hasShapedRuns = slowdown > 0;
     addRunPoints(figure, curves, measurements, PointSource::Processes,
         hasShapedRuns ? MarkerFilling::None : MarkerFilling::Full, results);
     addRunPoints(figure, curves, measurements, PointSource::ShapedLinks, MarkerFilling::Full, {});
+    if (hasShapedRuns)
+        figure.legend.push_back(
+            {EpochTimeFigureText::tr("measurements are from real TCP links, after start-up, slowed "
+                                     "down up to %1× and scaled back")
+                    .arg(slowdown)});
     const auto displayed = std::ranges::find(results, true, &CurveResult::isDisplayed);
     if (const auto chosen = std::ranges::find(curves, true, &DrawnCurve::isChosen);
         displayed != results.end() && chosen != curves.end()
@@ -441,7 +455,7 @@ Figure curvesFigure(const Scenario& displayed, const EpochCurves& curves,
         remarks << EpochTimeFigureText::tr("the computer was busy");
     remarks.removeAll(QString());
     if (!remarks.isEmpty())
-        figure.legend.push_back({figure.note = remarks.join(QStringLiteral("; "))});
+        figure.legend.push_back({figure.note = capital(remarks.join(QStringLiteral("; ")))});
     figure.labelsAtEnds = true;
     figure.fixedStyles = curves.hasFixedStyles;
     return figure;

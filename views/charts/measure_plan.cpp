@@ -46,7 +46,8 @@ QString limitReason(ShapingLimit limit) {
         .arg(roughText(maxMeasureSeconds));
 }
 
-MeasurePlan planForCounts(const EpochCurves& curves, const std::set<int>& counts) {
+MeasurePlan planForCounts(
+    ArchitectureKind own, const EpochCurves& curves, const std::set<int>& counts) {
     MeasurePlan plan;
     std::map<ShapingLimit, std::map<QString, QStringList>> omitted; ///< worker counts by curve
     for (const int workers : counts)
@@ -63,6 +64,9 @@ MeasurePlan planForCounts(const EpochCurves& curves, const std::set<int>& counts
                 plan.wallSeconds += shaping.wallSeconds + shapedStartSeconds;
             }
         }
+    if (std::ranges::none_of(
+            plan.runs, [own](const Scenario& run) { return run.architecture.kind == own; }))
+        plan = {}; // the other curves do not test this setup
     QStringList sentences;
     for (const auto& [limit, countsByCurve] : omitted) {
         QStringList names;
@@ -102,7 +106,7 @@ MeasurePlan measurePlan(const Scenario& setup, const EpochCurves& curves) {
         return {.omissions = limitReason(ShapingLimit::Workers)};
     MeasurePlan plan;
     for (const std::set<int>& counts : {std::set{2, 4, 6, 8, own}, {2, 4, 8, own}, {4, 8, own}}) {
-        plan = planForCounts(curves, counts);
+        plan = planForCounts(setup.architecture.kind, curves, counts);
         if (plan.wallSeconds <= preferredMeasureSeconds)
             break;
     }

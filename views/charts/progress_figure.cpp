@@ -119,7 +119,8 @@ private:
 
     /// The headline's, unless that comes from the run.
     std::optional<double> ownSeconds() const {
-        if (!m_isDisrupted && simulationInput(m_setup.scenario))
+        const std::optional<RunRow>& run = m_store.run();
+        if (!m_isDisrupted && !(run && run->hasShapedLinks()) && simulationInput(m_setup.scenario))
             return m_results.answer().own.value;
         return settledSeconds(m_input ? forecast(*m_input) : m_results.prediction());
     }

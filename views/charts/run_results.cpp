@@ -34,6 +34,16 @@ QString phaseBaselineName(const Phase& before, const Phase& after) {
                            : parts.join(QStringLiteral(", "));
 }
 
+QString shapedRunNote(const RunRow& run) {
+    const QString busy = QCoreApplication::translate(
+        "ModelTest", "The computer was busy: close other programs and measure again.");
+    return (run.hostBusy ? busy + u' ' : QString())
+        + QCoreApplication::translate("ModelTest",
+            "Real TCP, slowed down %1× and scaled back. The time includes start-up, and transfers "
+            "count as waiting.")
+              .arg(run.shapingSlowdown);
+}
+
 /// A phase with a fault is compared with the one before it.
 AnswerModel::Question questionOfFault(const TriedRow& row, const TriedRow* before) {
     AnswerModel::Question question{
@@ -237,6 +247,8 @@ std::optional<AnswerModel::Question> RunResults::question() const {
         asked.facts.note += u' ' + smallerStepText(*illustrated, store.scenario());
     else if (row && !store.empty() && totals() && index < totals()->phases.size())
         asked.facts.verdict = totals()->phases[index].verdict;
+    if (const std::optional<RunRow>& run = store.run(); run && run->hasShapedLinks())
+        asked.facts.note += u' ' + shapedRunNote(*run);
     const bool isMeasured = row ? row->kind == RunKind::Measured : !hasStatedTimes(phase.scenario);
     if (!isMeasured)
         asked.ownInput = simulationInput(asked.facts.scenario);

@@ -185,7 +185,7 @@ Figure residualFigure(const Residuals& found) {
             std::abs(part), endText(part, found.model.epochSeconds));
         reached += part;
     }
-    const QString word = runKindText(kindOfProcesses(found.scenario));
+    const QString word = runKindText(found.kind);
     rows.add(word, Rows::Whole, 0, whole, durationText(whole));
     if (found.isFitMeaningful())
         rows.add(ResidualText::tr("predicted (fitted)"), Rows::Whole, 0, found.fittedSeconds,

@@ -46,7 +46,7 @@ ScalingRuns::ScalingRuns(Workbench& bench, ChartColumn* charts, AutoCalibration*
     , m_charts(charts)
     , m_calibration(calibration)
     , m_action(bench.menus.run->addAction({}, this, &ScalingRuns::toggleScaling))
-    , m_measure(bench.menus.run->addAction({}, this, &ScalingRuns::toggleMeasuring))
+    , m_measure(bench.menus.unlisted->addAction({}, this, &ScalingRuns::toggleMeasuring))
     , m_scalingButton(makeButton(m_action))
     , m_range(makeRangeMenu())
     , m_queue(bench.paths.coordinator, bench.paths.runs) {
@@ -182,7 +182,7 @@ void ScalingRuns::refuse(const MeasurePlan& plan) {
         .run = load("first-run"),
         .topic = m_measure->objectName()};
     if (plan.isUnavailable) {
-        message.action = tr("Show recorded points");
+        message.action = tr("Show recorded points of first-run");
         message.run = [this] { showRecordedPoints(); };
         message.otherAction = tr("Open the example “measured”");
         message.otherRun = load("measured");
@@ -315,7 +315,7 @@ void ScalingRuns::announceEnd() {
         emit modelTested({.lead = error, .cause = measuringConditions()});
     m_bench.say({tr("%n run(s) finished.", nullptr, int(m_queue.rows().size())), false,
         tr("Save 85 mm PDF …"), [this] { savePdf(); }, tr("Export …"),
-        [this] { m_charts->exportCurrent(); }});
+        [this] { m_charts->exportCurrent(); }, {}, m_measure->objectName()});
 }
 
 void ScalingRuns::showState() {
@@ -331,7 +331,7 @@ void ScalingRuns::showState() {
     m_action->setText(isScaling ? stopText : tr("Run &1 to %1 workers").arg(m_maxWorkers));
     m_scalingButton->setHidden(isMeasuring || needsSimulation(m_bench.session.scenario()));
     m_measure->setEnabled(!isScaling);
-    m_measure->setText(isMeasuring ? stopText : tr("&Measure"));
+    m_measure->setText(isMeasuring ? stopText : tr("Measure"));
     emit progressed(
         idle ? QString() : tr("run %1 of %2").arg(next - rows.begin() + 1).arg(rows.size()));
     if (idle || next->state == RunState::Running)

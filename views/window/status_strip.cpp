@@ -233,7 +233,7 @@ void StatusStrip::refresh() {
     m_explain->setVisible(shown && idle && run && run->kind == RunKind::Measured
         && !m_session.failed()
         && supports(m_session.store().scenario(), Capability::BuiltInMessages));
-    RunStatus status = isTested ? RunStatus{m_modelTest, RunKind::Measured}
+    RunStatus status = isTested ? RunStatus{m_modelTest, RunKind::Measured, true}
         : waits                 ? RunStatus()
                                 : runStatus(m_results);
     if (!shown && !isTested && !m_elsewhere.isEmpty())

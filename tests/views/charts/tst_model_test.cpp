@@ -64,7 +64,7 @@ private slots:
         QTest::addColumn<QString>("cause");
         QTest::newRow("workers") << "cluster.workers=9"
                                  << "up to 8 workers";
-        QTest::newRow("latency") << "cluster.latency_s=0.05"
+        QTest::newRow("latency") << "cluster.latency_s=0.005"
                                  << "Latency";
         QTest::newRow("not emulated") << "cluster.emulate=false"
                                       << "this computer's own";
@@ -97,16 +97,17 @@ private slots:
         QVERIFY(answer.cause.startsWith("Worst: Server with 4 workers took 10 % less time."));
         QVERIFY(answer.cause.contains("2 of 2 pairs"));
         points[2].measuredSeconds = 1.01;
-        points[3].wasHostBusy = true;
-        QVERIFY(!wasMeasuredWhileBusy(points));
-        points[0].wasHostBusy = true;
+        points[3].wasHostBusy = true; // a single disturbed point is normal
         answer = modelTestAnswer(points);
         QVERIFY(answer.lead.endsWith("order failed"));
-        QVERIFY(answer.cause.startsWith("The computer was busy"));
         QVERIFY(answer.cause.contains("Server beat Ring"));
         QVERIFY(answer.cause.contains("1 of 2 pairs"));
+        points[0].wasHostBusy = true;
+        answer = modelTestAnswer(points);
+        QVERIFY(answer.lead.endsWith("on a busy computer"));
+        QVERIFY(answer.cause.startsWith("The computer was busy"));
         points.resize(2);
-        QVERIFY(!modelTestAnswer(points).lead.contains("order"));
+        QCOMPARE(modelTestAnswer(points).lead, "Too few points to test the model");
     }
 
     void measuredAndEmulatedPointsStayApart() {
@@ -126,7 +127,7 @@ private slots:
         QCOMPARE(measured->points, QList{QPointF(4, 1.5)});
         QCOMPARE(emulated->points, QList{QPointF(4, 1.35)});
         QVERIFY(measured->filling != emulated->filling);
-        QCOMPARE(figure.note, "the computer was busy");
+        QCOMPARE(figure.note, "The computer was busy");
         measurements.beginModelTest(scenario);
         QVERIFY(!measurements.point(scenario, PointSource::ShapedLinks));
         QVERIFY(measurements.point(scenario));
