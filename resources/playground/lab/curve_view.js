@@ -50,7 +50,7 @@ class CurveView {
     const recorded = this.#showsRecorded ? curve?.recorded : null;
     $('recorded').hidden = !curve?.recorded;
     $('recorded').setAttribute('aria-pressed', String(this.#showsRecorded));
-    setText($('curve-note'), priceView.chart || !curve ? '' : curve.pending ? say.simulating : recorded?.note ?? curve.note);
+    setText($('curve-note'), priceView.chart || !curve ? '' : recorded?.note ?? (curve.pending ? say.simulating : curve.note));
     putFittedChart('curve', curve ? curveChart({ ...curve, recorded }) : emptyChart);
   }
 }
