@@ -65,8 +65,8 @@ const runNotes = () => shell.slots.map(({ run }, i) => (shell.slots.length > 1 ?
 function saveChart(figure) {
   const chart = /** @type {SVGSVGElement} */ (figure.querySelector('.chart svg')), id = chart.parentElement?.id ?? '';
   const title = [...figure.querySelectorAll('figcaption :is(h2, p)')].map(part => part.textContent).join(', ');
-  const curve = priceView.chart ?? curveView.data;
-  if (id === 'curve' && curve) return saveSvg(id, title, chart, [], [conclusionOf(curve), curve.settings, $('curve-note').textContent ?? '']);
+  const curve = priceView.chart ?? curveView.data, showsRecorded = $('recorded').getAttribute('aria-pressed') === 'true';
+  if (id === 'curve' && curve) return saveSvg(id, title, chart, [], [conclusionOf(curve), curve.settings, (showsRecorded && curve.recorded?.note) || curve.note]);
   saveSvg(id, simulatedTitle(title), chart, id === 'learning' ? [] : stateKey(), runNotes());
 }
 
