@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Each allocation of everything that reads or writes fails once, and then all from it on: there is
 // an error or a result, nothing is lost of memory, and nothing crashes. Of the later ones of many
-// only some fail, except in the full tier: that takes minutes.
+// only a sample fails, which is denser in the full tier. RINGSIDE_EVERY_ALLOCATION=1 fails each,
+// which takes over an hour.
 #include "engine/base/error.h"
 #include "engine/export/export_data.h"
 #include "engine/export/export_table.h"
@@ -20,6 +21,14 @@ using namespace ringside;
 
 namespace {
 
+/// The distance from an allocation to the next one that is made to fail. The first `spacing` are
+/// consecutive, and later ones lie further and further apart.
+std::int64_t strideAfter(std::int64_t allocation, std::int64_t spacing) {
+    static const bool each = qEnvironmentVariableIntValue("RINGSIDE_EVERY_ALLOCATION") != 0;
+    static const std::int64_t density = isFullTier() ? 8 : 1;
+    return each ? 1 : 1 + allocation / (spacing * density);
+}
+
 /// The JSON library loses a block where a value cannot be made whole.
 enum class Blocks { Counted, LostByJson };
 
@@ -27,8 +36,7 @@ enum class Blocks { Counted, LostByJson };
 std::string faultOf(
     const std::function<void()>& work, Blocks blocks, bool forGood, std::int64_t& allocations) {
     work(); // what is made once and kept
-    static const bool each = isFullTier();
-    for (allocations = 0;; allocations += each ? 1 : 1 + allocations / 6) {
+    for (allocations = 0;; allocations += strideAfter(allocations, 6)) {
         const std::int64_t before = FailingMemory::blocks();
         bool failed = false;
         try {
@@ -75,8 +83,9 @@ private slots:
     void recording() {
         const QTemporaryDir folder;
         const std::string path = folder.filePath("run.ringside").toStdString();
-        const bool each = isFullTier();
-        for (std::int64_t after = 0;; after += each || after < 100 ? 1 : 97) {
+        const bool isDense = isFullTier();
+        for (std::int64_t after = 0;;
+             after += isDense || after < 100 ? strideAfter(after, 100) : 97) {
             bool failed = false;
             try {
                 const FailingMemory memory(after, false);

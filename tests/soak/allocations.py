@@ -14,7 +14,8 @@ PARTS += ["recording"]
 
 def trial(home, draw, seed):
     part = PARTS[seed % len(PARTS)]
-    done = home.call(part, program="tst_failing_memory", patience=10**5, RINGSIDE_TIER="full")
+    done = home.call(part, program="tst_failing_memory", patience=10**5, RINGSIDE_TIER="full",
+                     RINGSIDE_EVERY_ALLOCATION="1")
     counts = [int(count) for count in re.findall(r"(\d+) allocations", done.stdout + done.stderr)]
     return [] if done.returncode == 0 else [f"{part}: {done.stdout[-800:]}"], {"allocations": sum(counts)}
 
