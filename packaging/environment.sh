@@ -8,6 +8,18 @@ toolchain=$root/packaging/cmake/CondaToolchain.cmake
 
 say() { printf 'ringside: %s\n' "$*" >&2; }
 
+# Ends the script on other systems than Linux, before anything is installed, and names what works there.
+require_linux() {
+    case $(uname -s) in
+        Linux) return ;;
+        MINGW* | MSYS* | CYGWIN*) say "Ringside needs Linux. On Windows, run 'wsl --install', and clone it inside WSL2" ;;
+        *) say "Ringside needs Linux, for example in a virtual machine" ;;
+    esac
+    say "the playground runs in any recent browser; 'packaging/playground.sh playground.html' makes it"
+    say "see resources/docs/guide/install.md"
+    exit 1
+}
+
 # Whether the build of this preset was configured with the environment.
 uses_environment() { grep -qs '^CMAKE_TOOLCHAIN_FILE:.*/CondaToolchain.cmake$' "$root/build/$1/CMakeCache.txt"; }
 
@@ -22,6 +34,12 @@ require_environment() {
 }
 
 install_environment() {
+    require_linux
+    if [ "$(uname -m)" != x86_64 ]; then
+        say "the packages of packaging/environment.yml are for x86-64, so this computer needs its system's libraries"
+        say "to see what the system lacks, run this with RINGSIDE_LIBRARIES=system"
+        exit 1
+    fi
     # The installers define shell functions and these variables; PATH may lack the programs until the next login.
     for manager in "${MAMBA_EXE:-micromamba}" micromamba mamba "${CONDA_EXE:-conda}" conda ''; do
         ! command -v "$manager" >/dev/null || break
@@ -64,6 +82,7 @@ apt_is_too_old() {
 prepare_build() {
     preset=$1
     shift
+    require_linux
     case ${RINGSIDE_LIBRARIES:-} in
         '' | system | conda-forge) ;;
         *) say "RINGSIDE_LIBRARIES must be system or conda-forge"; exit 2 ;;
@@ -79,7 +98,7 @@ prepare_build() {
         [ -n "$can_fall_back" ] || exit 1
         say "the system's packages do not suffice, so Ringside will use its own"
         say "to see what the system lacks, run this with RINGSIDE_LIBRARIES=system"
-fi
+    fi
     require_environment
     uses_environment "$preset" || rm -rf "$root/build/$preset"
 }

@@ -38,6 +38,6 @@ say "compiling the engine to WebAssembly; the first time, this takes several min
 if [ ! -f "$build/build.ninja" ]; then
     emcmake cmake -S "$root/app/ringside-web" -B "$build" -G Ninja -DHEADER_PREFIX="$tools" --log-level=WARNING >&2
 fi
-cmake --build "$build" --parallel "${JOBS:-$(nproc)}" >&2
+cmake --build "$build" --parallel "${JOBS:-$(nproc 2>/dev/null || getconf _NPROCESSORS_ONLN)}" >&2
 python3 "$root/packaging/playground/assemble.py" -- "$build" "$(em-config EMSCRIPTEN_ROOT)" "$1"
 say "wrote $1 ($(($(wc -c <"$1") / 1000)) kB)"

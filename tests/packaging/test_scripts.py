@@ -21,6 +21,7 @@ UTILITIES = "awk cat cut dirname env grep head mkdir mktemp paste readlink rm se
 PACKAGES = "[build]\ncompiler\nnew|old\nbus=light-bus\nspeed optional\nconflicting optional\n[servers]\nsshd\n"
 STAND_INS = {
     "id": 'echo "${USER_ID:-1000}"',
+    "uname": 'case $1 in -s) echo "${SYSTEM:-Linux}" ;; *) echo "${MACHINE:-x86_64}" ;; esac',
     "dpkg-query": 'sed "s/^/installed /" "$STATE"',
     "apt-cache": 'case "$*" in *" new") exit 100 ;; esac',
     "sudo": 'echo "PASSWORD" >&2; [ -z "${DENY:-}" ] && exec "$@"',
@@ -171,6 +172,14 @@ class Install(unittest.TestCase):
         self.assertIn("reached", run())
         (self.bin / "ninja").unlink()
         self.assertIn("cannot build without these programs: ninja\n", run())
+
+    def test_other_systems_are_told_their_route_before_any_download(self):
+        self.stand_in("micromamba", 'echo "$@" >"$STATE"')
+        for script in "run.sh", "test.sh":
+            self.assertIn("packaging/playground.sh", self.call(script, code=1, SYSTEM="Darwin"))
+            self.assertIn("WSL2", self.call(script, code=1, SYSTEM="MINGW64_NT-10.0"))
+        self.assertIn("x86-64", self.call("run.sh", code=1, MACHINE="aarch64", RINGSIDE_LIBRARIES="conda-forge"))
+        self.assertEqual(self.installed(), ["base"])
 
     def test_an_insufficient_system_gets_the_environment(self):
         self.stand_in("apt-cache", "echo '  Candidate: 3.22.1-1ubuntu1'")
