@@ -14,6 +14,7 @@
 #include "engine/scenario/cluster/network_as_measured.h"
 #include "engine/scenario/code/python_code.h"
 #include "engine/scenario/code/script_trace.h"
+#include "engine/scenario/presets/model_config.h"
 #include "engine/scenario/schema/data_path.h"
 #include "engine/scenario/schema/nearest_name.h"
 #include "engine/scenario/schema/quantity_parser.h"
@@ -88,6 +89,8 @@ void warnIfTooShort(const Scenario& scenario) {
 Scenario scenarioOfFile(const std::string& path) {
     FieldPaths formerFields;
     const Scenario scenario = uncheckedScenarioFile(path, &formerFields);
+    if (scenario.notes == assumedShapeNote)
+        say("note: " + scenario.notes);
     tell(formerFields);
     return scenario;
 }

@@ -10,6 +10,7 @@
 #include "engine/import/job_model.h"
 #include "engine/import/link_fit.h"
 #include "engine/node/node.h"
+#include "engine/scenario/presets/model_config.h"
 #include "engine/scenario/presets/transformer_presets.h"
 #include "engine/scenario/quantity_text.h"
 #include "engine/scenario/schema/scenario_json.h"
@@ -175,6 +176,7 @@ ImportResult importModelConfig(const std::string& file, const ImportOptions& opt
     ImportResult result{.scenario = scenarioFromFile(file), .files = {file}};
     Scenario& scenario = result.scenario;
     const TransformerSettings model = transformerOf(scenario);
+    const bool assumesShape = scenario.notes == assumedShapeNote;
     if (const std::optional<Scenario>& base = options.base) {
         const std::string name = scenario.name;
         scenario = base->model.transformer ? *base
@@ -189,6 +191,8 @@ ImportResult importModelConfig(const std::string& file, const ImportOptions& opt
         {ImportIssue::Transformer, {transformerName(model), parameterCount(model), model.layers}},
         {ImportIssue::AssumedTraining,
             {scenario.cluster.workers, globalBatch(scenario), model.sequence}}};
+    if (assumesShape)
+        result.notes.insert(result.notes.begin() + 1, ImportNote{ImportIssue::AssumedShape});
     return result;
 }
 

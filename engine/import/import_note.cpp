@@ -2,6 +2,7 @@
 #include "engine/import/import_note.h"
 
 #include "engine/base/shown_text.h"
+#include "engine/scenario/presets/model_config.h"
 #include "engine/scenario/quantity_text.h"
 
 #include <algorithm>
@@ -64,6 +65,7 @@ constexpr ImportPattern importPatterns[]{
     {ImportIssue::AssumedAllreduce,
         "The output does not name its collective, and its columns also fit others. An allreduce is "
         "assumed."},
+    {ImportIssue::AssumedShape, assumedShapeNote},
     {ImportIssue::AssumedTraining,
         "A model configuration says nothing about training. Assumed: %1 GPUs, and a global batch "
         "of %2 sequences of %3 tokens."},

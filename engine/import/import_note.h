@@ -38,6 +38,7 @@ enum class ImportIssue : std::uint8_t {
     SplitGroups,
     InferredTimeUnit,
     AssumedAllreduce,
+    AssumedShape,
     AssumedTraining,
     SkippedFiles,
     PoorReplay,

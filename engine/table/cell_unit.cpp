@@ -104,11 +104,13 @@ void UnitCounter::add(std::string_view cell) {
         return;
     }
     ++m_quantities;
-    if (std::ranges::count(m_units, parts->unit, &Unit::text) > 0)
-        return;
-    std::string key = unitKey(parts->unit);
-    if (std::ranges::count(m_units, key, &Unit::key) == 0)
-        m_units.push_back({std::move(key), parts->unit, cell});
+    auto unit = std::ranges::find(m_units, parts->unit, &Unit::text);
+    if (unit == m_units.end())
+        unit = std::ranges::find(m_units, unitKey(parts->unit), &Unit::key);
+    if (unit == m_units.end())
+        m_units.push_back({unitKey(parts->unit), parts->unit, cell});
+    else if (!unit->firstCell.starts_with(parts->number) || unit->firstCell.size() != cell.size())
+        unit->hasSeveralNumbers = true;
 }
 
 bool UnitCounter::holdsQuantities() const {
@@ -127,7 +129,9 @@ std::vector<std::string_view> UnitCounter::mixedUnitCells() const {
     const auto isCode = [](const Unit& unit) { return unit.text.size() == 1; }; // "3A", "3B"
     std::vector<std::string_view> cells;
     if (holdsQuantities() && m_units.size() > 1 && m_units.size() <= maxUnitsPerColumn
-        && !std::ranges::all_of(m_units, isCode))
+        && !std::ranges::all_of(m_units, isCode)
+        && std::ranges::any_of(
+            m_units, &Unit::hasSeveralNumbers)) // unlike "1. Single", "2. Married"
         std::ranges::transform(m_units, std::back_inserter(cells), &Unit::firstCell);
     return cells;
 }

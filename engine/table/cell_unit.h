@@ -31,6 +31,7 @@ private:
     struct Unit {
         std::string key; ///< equal for "Year" and "years"
         std::string_view text, firstCell;
+        bool hasSeveralNumbers = false;
     };
     bool holdsQuantities() const;
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/scenario/presets/model_config.h"
 
+#include "engine/base/shown_text.h"
 #include "engine/scenario/presets/transformer_presets.h"
 #include "engine/scenario/schema/object_reader.h"
 #include "engine/scenario/transformer/transformer.h"
@@ -61,6 +62,35 @@ bool hasExperts(const nlohmann::json& config) {
         std::array{"num_local_experts", "n_routed_experts", "num_experts"}, [&](const char* key) {
             return config.contains(key) && config[key].is_number() && config[key].get<double>() > 1;
         });
+}
+
+/// Has no default sizes.
+constexpr ModelType llamaShape{"", {0, 0, 0, 0}, true, Biases::None};
+
+/// Experts, latent attention, state-space and recurrent layers have keys or layer types of their
+/// own.
+bool hasOtherLayers(const nlohmann::json& config) {
+    constexpr std::array parts{"expert", "moe", "lora_rank", "mamba", "ssm", "linear_", "conv",
+        "hybrid", "encoder", "cross_att"};
+    for (const auto& item : config.items())
+        if (const nlohmann::json& value = item.value(); !value.is_null() && value != false
+            && value != 0 && std::ranges::any_of(parts, [&](const char* part) {
+                   return item.key().find(part) != std::string::npos;
+               }))
+            return true;
+    const nlohmann::json layers = config.value("layer_types", nlohmann::json());
+    return std::any_of(layers.begin(), layers.end(), [](const nlohmann::json& layer) {
+        return layer != "full_attention" && layer != "sliding_attention";
+    });
+}
+
+bool hasLlamaShape(const nlohmann::json& config) {
+    constexpr std::array sizes{"num_hidden_layers", "hidden_size", "num_attention_heads",
+        "intermediate_size", "vocab_size"};
+    const nlohmann::json activation
+        = config.value("hidden_act", config.value("hidden_activation", nlohmann::json()));
+    return (activation == "silu" || activation == "swish") && !hasOtherLayers(config)
+        && std::ranges::all_of(sizes, [&](const char* key) { return config.contains(key); });
 }
 
 class ConfigReader {
@@ -135,8 +165,7 @@ public:
             throw ScenarioError("model_type",
                 shortText(name) + " is a mixture of experts, which Ringside does not model");
         if (isNested && m_config["text_config"].contains("model_type")) // the advice must work
-            ConfigReader(nlohmann::json{{"model_type", m_config["text_config"]["model_type"]}})
-                .type();
+            ConfigReader(m_config["text_config"]).type();
         if (isNested)
             throw ScenarioError("model_type",
                 shortText(name)
@@ -148,9 +177,12 @@ public:
                 return type;
             known.append(known.empty() ? "" : ", ").append(type.id);
         }
+        if (name.is_string() && hasLlamaShape(m_config))
+            return llamaShape;
         throw ScenarioError("model_type",
             shortText(name) + " is not supported. The supported types are " + known
-                + ". If it is a dense decoder, fill in model.transformer in a scenario");
+                + ", and other dense decoders that state all sizes and a SiLU activation. If it "
+                  "has the shape of a supported type, change model_type to that type");
     }
 
 private:
@@ -222,13 +254,15 @@ Scenario scenarioOfModelConfig(const nlohmann::json& config) {
     if (std::vector<Fault> errors = validate(scenario); !errors.empty())
         throw ScenarioError(std::move(errors));
     const TransformerPreset* preset = transformerPresetOf(model);
-    scenario.name = preset
-        ? std::string(preset->id)
-        : config.at("model_type").get<std::string>() + '-' + parameterText(parameterCount(model));
+    scenario.name = preset ? std::string(preset->id)
+                           : shownText(config.at("model_type").get<std::string>().substr(0, 40))
+            + '-' + parameterText(parameterCount(model));
     scenario.notes = reader.defaults().empty()
         ? ""
         : "Sizes that the configuration omits have the defaults of Transformers: "
             + reader.defaults() + '.';
+    if (&reader.type() == &llamaShape)
+        scenario.notes = assumedShapeNote;
     return scenario;
 }
 

@@ -51,12 +51,37 @@ std::string typeName(const json& value) {
     }
 }
 
+/// A valid value of the list field with this name.
+static std::string listExample(std::string_view name, const char* otherwise) {
+    constexpr std::pair<std::string_view, const char*> examples[]{
+        {"stragglers", R"([{"kind":"fixed","worker":3,"factor":4}])"},
+        {"nodes", R"([{"node":"worker-1","latency_s":"5ms"}])"},
+        {"machines", R"([{"name":"pc1","cores":4},{"name":"pc2","cores":4}])"},
+        {"faults", R"([{"at":{"step":10},"action":"slow","node":"worker-1","factor":4}])"},
+        {"changes", R"([{"at":{"cluster_s":1},"path":"cluster.latency_s","value":"5ms"}])"},
+        {"decay", "[[10,0.1]]"}, {"layers", "[196,64,10]"}, {"stage_layers", "[1,1,2]"}};
+    for (const auto& [field, text] : examples)
+        if (field == name)
+            return text;
+    return otherwise;
+}
+
+/// ", such as {...}" for an element of a list of objects, such as "cluster.stragglers[0]".
+static std::string elementExample(const std::string& path) {
+    const std::string last = path.substr(path.rfind('.') + 1);
+    const std::string list = listExample(last.substr(0, last.find('[')), "");
+    if (!path.ends_with(']') || !list.starts_with("[{"))
+        return " {...}";
+    return ", such as " + list.substr(1, std::min(list.find("},{"), list.size() - 2));
+}
+
 ObjectReader::ObjectReader(const json& value, std::string path, std::vector<Fault>& faults)
     : m_value(value)
     , m_path(std::move(path))
     , m_faults(faults) {
     if (!value.is_object())
-        m_faults.push_back({m_path, "must be an object in braces {...}, got " + typeName(value)});
+        m_faults.push_back({m_path,
+            "must be an object in braces" + elementExample(m_path) + ", got " + typeName(value)});
 }
 
 std::string ObjectReader::pathOf(std::string_view name) const {
@@ -122,17 +147,9 @@ void ObjectReader::read(std::string_view name, std::vector<double>& out) {
 }
 
 void ObjectReader::notAList(std::string_view name, const char* wanted, const json& value) {
-    constexpr std::pair<std::string_view, const char*> examples[]{
-        {"stragglers", R"([{"kind":"fixed","worker":3,"factor":4}])"},
-        {"nodes", R"([{"node":"worker-1","latency_s":"5ms"}])"},
-        {"machines", R"([{"name":"pc1","cores":4},{"name":"pc2","cores":4}])"},
-        {"faults", R"([{"at":{"step":10},"action":"slow","node":"worker-1","factor":4}])"},
-        {"changes", R"([{"at":{"cluster_s":1},"path":"cluster.latency_s","value":"5ms"}])"},
-        {"decay", "[[10,0.1]]"}, {"layers", "[196,64,10]"}, {"stage_layers", "[1,1,2]"}};
     const bool hasNumbers = std::string_view(wanted).ends_with("numbers");
-    const char* example = hasNumbers ? "[0.02,0.04]" : "[[0.02,0.04],[0.04,0.02]]";
-    for (const auto& [field, text] : examples)
-        example = field == name ? text : example;
+    const std::string example
+        = listExample(name, hasNumbers ? "[0.02,0.04]" : "[[0.02,0.04],[0.04,0.02]]");
     fault(name,
         std::string("must be ") + wanted + " in brackets, such as " + example + ", got "
             + typeName(value));
@@ -145,7 +162,8 @@ void ObjectReader::numbers(const json& list, const std::string& name, std::vecto
     for (const json& item : list) {
         if (!item.is_number())
             return fault(name + "[" + std::to_string(out.size()) + "]",
-                "must be a number, got " + typeName(item));
+                "must be a number, as in " + listExample(name, "[0.02,0.04]") + ", got "
+                    + typeName(item));
         out.push_back(item.get<double>());
     }
 }
