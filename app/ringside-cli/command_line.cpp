@@ -22,9 +22,8 @@
 namespace {
 
 constexpr auto footer
-    = "A first command: ringside-cli simulate first-run\n\nExit codes: 0 success; 1 the run "
-      "failed; 2 invalid arguments or scenario; 3 a file could "
-      "not be\nread or written; 130 interrupted (the run file is kept).";
+    = "Exit codes: 0 success; 1 the run failed; 2 invalid arguments or scenario; 3 a file could "
+      "not be read or written; 130 interrupted (the run file is kept).";
 
 /// What is wrong with the command's name, which the parser would only call missing; empty if
 /// nothing.
@@ -40,6 +39,13 @@ std::string commandFault(const CLI::App& program, const std::vector<std::string>
         }
         if (i < words.size() && words[i].starts_with('-'))
             return {};
+        if (!next && i < words.size() && words[i] == "help") {
+            std::vector<std::string> rest = words;
+            std::erase(rest, "help");
+            rest.emplace_back("--help");
+            return R"(There is no command "help"; use "ringside-cli )"
+                + CLI::detail::join(rest, " ") + "\".";
+        }
         if (!next && i < words.size())
             return "There is no command \"" + words[i] + "\"; the closest match is \""
                 + ringside::nearestName(words[i], names) + "\".";
@@ -128,7 +134,7 @@ std::string settingHint(const CLI::App& program) {
 std::optional<int> readArguments(CLI::App& program, int argc, char** argv) {
     if (const auto fault = commandFault(program, {argv + std::min(argc, 1), argv + argc});
         !fault.empty()) {
-        ringside::say(fault + " --help lists the options.");
+        ringside::say(fault.ends_with("--help\".") ? fault : fault + " --help lists the options.");
         return ringside::exitCode::wrongArguments;
     }
     try {

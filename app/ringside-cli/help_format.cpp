@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <array>
 #include <memory>
+#include <sstream>
 #include <string>
 #include <string_view>
 
@@ -44,6 +45,73 @@ constexpr std::array overviewLines{
     OverviewLine{"Set up", "system", "Print versions for a bug report"},
 };
 
+/// Each begins with its command. They use the files that earlier ones write.
+constexpr std::array<std::string_view, 34> helpExamples{
+    "run first-run --set epochs=2 --record ring.ringside",
+    "simulate first-run --architecture ps --set epochs=2 --record ps.ringside",
+    "sweep first-run --simulate --vary workers=2,4,8 --out sweep",
+    "torchrun --nproc-per-node 4 --network ethernet-1 train.py",
+    "fork ring.ringside --round 12 --set bandwidth=2Gbit/s",
+    "inspect ring.ringside",
+    "compare ring.ringside ps.ringside",
+    "export ring.ringside --what chart:accuracy --size 85mm --to accuracy.pdf",
+    "report ring.ringside --to report",
+    "explain ring.ringside",
+    "predict first-run --kind ring --terms",
+    "advise server-bottleneck",
+    "layouts llama-3-8b --gpu h100-80 --set workers=16 --global-batch 256",
+    "whatif one-slow-worker --normal 3",
+    "lesson list",
+    "lesson check my-lesson.md --details",
+    "lesson grade a.answers",
+    "lesson page one-server --to one-server.html",
+    "assignment start ring-allreduce homework",
+    "assignment check ring-allreduce ring.py",
+    "assignment copy ring-allreduce homework3",
+    "assignment grade ring-allreduce submissions.zip --run-code --to grades.csv",
+    "check ring.py",
+    "scenario list",
+    "scenario show first-run --set workers=8",
+    "scenario code python.ringside",
+    "scenario validate first-run --set workers=8",
+    "scenario fields",
+    "catalog --presets",
+    "import config.json --to model.json",
+    "calibrate measured",
+    "join lab1",
+    "gather --port 7100",
+    "system",
+};
+
+/// `name` is "ringside-cli" and the words of a command.
+std::string exampleOf(const std::string& name) {
+    const std::size_t space = name.find(' ');
+    const std::string command
+        = space == std::string::npos ? "simulate " : name.substr(space + 1) + ' ';
+    for (const std::string_view example : helpExamples)
+        if (const std::string line(example); (line + ' ').starts_with(command))
+            return "\nExample: ringside-cli " + line + '\n';
+    return {};
+}
+
+/// Breaks lines at spaces. The text starts at `column`, and its further lines at `indent`.
+std::string wrappedHelp(const std::string& text, std::size_t column, std::size_t indent) {
+    constexpr std::size_t width = 100;
+    std::istringstream words(text);
+    std::string result;
+    for (std::string word; words >> word; column += word.size()) {
+        if (!result.empty() && column + 1 + word.size() > width) {
+            column = indent;
+            result.append("\n").append(indent, ' ');
+        } else if (!result.empty()) {
+            ++column;
+            result += ' ';
+        }
+        result += word;
+    }
+    return result + '\n';
+}
+
 std::string overviewOf(const CLI::App& program) {
     constexpr std::size_t nameWidth = 13;
     const auto commands = program.get_subcommands([](const CLI::App*) { return true; });
@@ -68,7 +136,7 @@ std::string helpRow(const std::string& name, const std::string& description) {
         text.resize(column, ' ');
     else
         text.append("\n").append(column, ' ');
-    return text + description + '\n';
+    return text + wrappedHelp(description, column, column);
 }
 
 std::string helpSection(const std::string& title, const std::string& rows) {
@@ -88,12 +156,14 @@ public:
             subcommands += helpRow(child->get_name(), child->get_description());
         if (!subcommands.empty())
             usage += command->get_require_subcommand_min() > 0 ? " SUBCOMMAND" : " [SUBCOMMAND]";
-        std::string text = command->get_description() + '\n' + usage + '\n'
+        std::string text = wrappedHelp(command->get_description(), 0, 0) + usage + '\n'
             + helpSection("Positionals", positionals) + optionsOf(*command)
             + (command->get_parent() ? helpSection("Subcommands", subcommands)
                                      : overviewOf(*command));
-        if (const std::string footer = command->get_footer(); !footer.empty())
-            text += '\n' + footer + '\n';
+        text += exampleOf(name) + '\n';
+        std::istringstream footer(command->get_footer());
+        for (std::string line; std::getline(footer, line);)
+            text += wrappedHelp(line, 0, line.starts_with('*') ? 4 : 0);
         return text;
     }
 

@@ -48,8 +48,8 @@ def commands(cli: Path, *path: str) -> Iterator[Help]:
         # CLI11's notes on validators and dependencies differ between its versions.
         arguments = [(re.sub(r"(:\S|(?<=[A-Z]) TEXT| Needs:| Excludes:| REQUIRED| \.\.\.| \[).*", "", name), about)
                      for name, about in entries(rest) if "--help" not in name]
-        yield Help(" ".join(path), summary.rstrip(".") + ".", rest.splitlines()[0], arguments,
-                   re.findall(r"^\* (.*)", rest, re.M))
+        yield Help(" ".join(path), " ".join(summary.split()).rstrip(".") + ".", rest.splitlines()[0], arguments,
+                   [" ".join(rule.split()) for rule in re.findall(r"^\* (.*(?:\n    .*)*)", rest, re.M)])
     for child, _ in entries(children):
         yield from commands(cli, *path, child)
 
