@@ -1158,6 +1158,14 @@
         <source>Wins when the links between nodes are slow.</source>
         <translation>Gewinnt bei langsamen Verbindungen zwischen den Knoten.</translation>
     </message>
+    <message>
+        <source>Figure 10 of arXiv 1908.04207: in each step, one random worker of eight is delayed. The hyperplane has 256 dimensions instead of 8,192, and we chose a learning rate at which the loss falls for all 48 epochs. The times can be compared with the paper&apos;s, but the losses cannot.</source>
+        <translation>Abbildung 10 aus arXiv 1908.04207: In jedem Schritt wird ein zufälliger von acht Workern verzögert. Die Hyperebene hat 256 statt 8.192 Dimensionen, und wir haben eine Lernrate gewählt, bei der der Verlust über alle 48 Epochen sinkt. Die Zeiten lassen sich mit denen des Artikels vergleichen, die Verluste nicht.</translation>
+    </message>
+    <message>
+        <source>Figure 13 of arXiv 1908.04207, with an MLP on small images instead of an LSTM on videos. Compute times vary like video lengths. As in the authors&apos; released code, late gradients are dropped, and every run has the same number of steps.</source>
+        <translation>Abbildung 13 aus arXiv 1908.04207, mit einem MLP auf kleinen Bildern statt eines LSTM auf Videos. Die Rechenzeiten schwanken wie Videolängen. Wie im veröffentlichten Code der Autoren werden verspätete Gradienten verworfen, und jeder Lauf hat gleich viele Schritte.</translation>
+    </message>
 </context>
 <context>
     <name>ChartCatalog</name>
@@ -2263,6 +2271,13 @@
     <message>
         <source>fresh and stale</source>
         <translation>frisch und veraltet</translation>
+    </message>
+</context>
+<context>
+    <name>CurveFilter</name>
+    <message>
+        <source>%1 of %2 curves are shown</source>
+        <translation>%1 von %2 Kurven werden gezeigt</translation>
     </message>
 </context>
 <context>
@@ -4455,6 +4470,10 @@
         <source>lines: %1</source>
         <translation>Linien: %1</translation>
     </message>
+    <message>
+        <source>bands: %1</source>
+        <translation>Bänder: %1</translation>
+    </message>
 </context>
 <context>
     <name>FigureOverlay</name>
@@ -5390,6 +5409,22 @@
         <source>overlap efficiency</source>
         <translation>Überlappungseffizienz</translation>
     </message>
+    <message>
+        <source>The setup that a result is compared with. It differs from yours in one thing, such as the architecture or your last change.</source>
+        <translation>Die Konfiguration, mit der ein Ergebnis verglichen wird. Sie unterscheidet sich von Ihrer in einem Punkt, etwa in der Architektur oder in Ihrer letzten Änderung.</translation>
+    </message>
+    <message>
+        <source>What a choice costs in accuracy or memory, compared with its baseline.</source>
+        <translation>Was eine Wahl gegenüber ihrer Vergleichsbasis an Genauigkeit oder Speicher kostet.</translation>
+    </message>
+    <message>
+        <source>baseline</source>
+        <translation>Vergleichsbasis</translation>
+    </message>
+    <message>
+        <source>price</source>
+        <translation>Preis</translation>
+    </message>
 </context>
 <context>
     <name>ImportNote</name>
@@ -5680,6 +5715,10 @@
     <message>
         <source>A model configuration says nothing about training. Assumed: %1 GPUs, and a global batch of %2 sequences of %3 tokens.</source>
         <translation>Eine Modellkonfiguration sagt nichts über das Training. Angenommen: %1 GPUs und ein globaler Batch von %2 Sequenzen mit %3 Tokens.</translation>
+    </message>
+    <message>
+        <source>The model type is unknown, so Llama&apos;s shape is assumed: a dense decoder with a gated feed-forward network.</source>
+        <translation>Der Modelltyp ist unbekannt, daher wird der Aufbau von Llama angenommen: ein dichter Decoder mit einem Feed-Forward-Netz mit Gating.</translation>
     </message>
 </context>
 <context>
@@ -7607,10 +7646,6 @@
         <translation>Diesen Lauf im Playground ändern</translation>
     </message>
     <message>
-        <source>This browser keeps your answers to all lessons. The file that you save contains them all.</source>
-        <translation>Dieser Browser speichert Ihre Antworten zu allen Lektionen. Die Datei, die Sie speichern, enthält sie alle.</translation>
-    </message>
-    <message>
         <source>Delete my answers</source>
         <translation>Meine Antworten löschen</translation>
     </message>
@@ -7849,6 +7884,10 @@
     <message>
         <source>Show recorded points</source>
         <translation>Aufgezeichnete Punkte zeigen</translation>
+    </message>
+    <message>
+        <source>Save your answers after each lesson. This browser keeps them, but may delete them after a week. The file that you save contains all lessons.</source>
+        <translation>Speichern Sie Ihre Antworten nach jeder Lektion. Dieser Browser behält sie, kann sie aber nach einer Woche löschen. Die gespeicherte Datei enthält alle Lektionen.</translation>
     </message>
 </context>
 <context>
@@ -13872,6 +13911,14 @@
         <source>How much faster is eager-SGD on real links? (arXiv 1908.04207)</source>
         <translation>Wie viel schneller ist Eager-SGD auf echten Verbindungen? (arXiv 1908.04207)</translation>
     </message>
+    <message>
+        <source>How fast does the accuracy rise? (arXiv 1908.04207, Figure 13)</source>
+        <translation>Wie schnell steigt die Genauigkeit? (arXiv 1908.04207, Abbildung 13)</translation>
+    </message>
+    <message>
+        <source>How fast does the loss fall? (arXiv 1908.04207, Figure 10)</source>
+        <translation>Wie schnell sinkt der Verlust? (arXiv 1908.04207, Abbildung 10)</translation>
+    </message>
 </context>
 <context>
     <name>TableNote</name>
@@ -15991,6 +16038,10 @@ Kein einzelner Worker war Letzter.</translation>
         <source>%1 to %2 steps per point</source>
         <translation>%1 bis %2 Schritte pro Punkt</translation>
     </message>
+    <message>
+        <source>predicted by formula or simulation</source>
+        <translation>mit Formel oder Simulation vorhergesagt</translation>
+    </message>
 </context>
 <context>
     <name>WhatIfResult</name>
@@ -16605,6 +16656,26 @@ Fashion-MNIST-Bilder: Zalando SE, MIT-Lizenz.</translation>
     <message>
         <source>This chart is not available at the moment.</source>
         <translation>Dieses Diagramm ist zurzeit nicht verfügbar.</translation>
+    </message>
+    <message>
+        <source>Show only the curves with one of these texts in their name. Separate the texts with commas.</source>
+        <translation>Nur die Kurven zeigen, deren Name einen dieser Texte enthält. Trennen Sie die Texte mit Kommas.</translation>
+    </message>
+    <message>
+        <source>No curve has &quot;%1&quot; in its name.</source>
+        <translation>Keine Kurve hat „%1“ im Namen.</translation>
+    </message>
+    <message>
+        <source>%1 curves are hard to tell apart. To select fewer, type a part of their names under Curves, such as &quot;%2&quot;.</source>
+        <translation>%1 Kurven sind schwer zu unterscheiden. Um weniger auszuwählen, geben Sie unter Kurven einen Teil ihrer Namen ein, etwa „%2“.</translation>
+    </message>
+    <message>
+        <source>all</source>
+        <translation>alle</translation>
+    </message>
+    <message>
+        <source>Cur&amp;ves</source>
+        <translation>Kur&amp;ven</translation>
     </message>
 </context>
 <context>
@@ -21298,6 +21369,10 @@ bei %2</translation>
     <message>
         <source>Quantity on the x axis</source>
         <translation>Größe auf der x-Achse</translation>
+    </message>
+    <message>
+        <source>Published equations</source>
+        <translation>Publizierte Gleichungen</translation>
     </message>
 </context>
 <context>

@@ -91,6 +91,13 @@ void warnOfFurtherFiles(const std::vector<std::string>& files, const std::string
         say("warning: " + files[index] + " is not in the chart. " + reason);
 }
 
+/// People often leave out "chart:".
+std::string nearestExport(const std::string& what, const std::vector<std::string>& names) {
+    const std::string chart = likelyName(what, chartNames());
+    return chart.empty() || !likelyName(what, names).empty() ? nearestName(what, names)
+                                                             : std::string(chartPrefix) + chart;
+}
+
 int exportRun(const ExportArguments& parsed) {
     ExportArguments arguments = parsed;
     for (const CLI::Option* option : parsed.command->get_options())
@@ -117,7 +124,7 @@ int exportRun(const ExportArguments& parsed) {
     if (!isChart && std::find(names.begin(), names.end(), arguments.what) == names.end())
         throw ScenarioError("--what",
             "Unknown export \"" + arguments.what + "\"; did you mean \""
-                + nearestName(arguments.what, names)
+                + nearestExport(arguments.what, names)
                 + "\"? Available: " + CLI::detail::join(names, ", "));
     requireOtherFile(arguments);
     const bool isSweep = arguments.what == std::string(chartPrefix) + studyChartName
@@ -161,6 +168,10 @@ void addChartOptions(CLI::App& command, ChartOptions& chart) {
     add("--title", chart.title,
         "Title of the chart or page. By default, only charts for slides have one", "TEXT");
     add("--caption", chart.caption, "Text below the chart", "TEXT");
+    add("--curves", chart.curves,
+        "Show only the curves with one of these texts in their name, such as \"ring,solo\" or "
+        "\"400 ms\"",
+        "TEXTS");
     add("--names", chart.names,
         "Your own names for the series or bars, in their order. Separate them with commas, or with "
         "semicolons if a name has a comma",

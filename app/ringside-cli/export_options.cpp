@@ -20,11 +20,11 @@ struct OptionRow {
 constexpr std::array<OptionRow, 11> optionRows{{
     {"rounds, waits, changes, events, trace", "--rounds"},
     {"every chart, an exported figure",
-        "--size, --dpi, --font, --font-pt, --look, --title, --plain, --caption, --names, --log-y, "
-        "--recipe"},
+        "--size, --dpi, --font, --font-pt, --look, --title, --plain, --caption, --names, --curves, "
+        "--log-y, --recipe"},
     {"every chart, an exported sweep figure", "--lang"},
     {"chart:study", "--result, --against"},
-    {"chart:epoch-time", "--equation"},
+    {"chart:epoch-time, chart:study", "--equation"},
     {"chart:accuracy, chart:loss", "--clock"},
     {"chart:throughput", "--throughput"},
     {"every chart", "--rounds", "chart:study, chart:epoch-time, chart:memory"},

@@ -18,9 +18,10 @@ struct ChartOptions {
     std::optional<std::string> title;
     std::optional<std::string> caption;
     std::optional<std::string> names; ///< see namesFromText()
+    std::optional<std::string> curves; ///< a list like `names`; see withCurves()
     std::optional<bool> logY;
     std::string language; ///< empty = English
-    bool equation = false; ///< epoch-time: the paper's equation, too
+    bool equation = false; ///< epoch-time, study: the paper's equation, too
     bool plain = false; ///< without title and set-up: a paper's caption has them
     std::optional<std::string> clock; ///< seconds, epochs
     std::optional<std::string> throughput; ///< samples, rounds

@@ -10,6 +10,7 @@
 #include "engine/export/export_data.h"
 #include "engine/export/figure_source.h"
 #include "engine/scenario/schema/field_lookup.h"
+#include "engine/sweep/paper_sweeps.h"
 #include "engine/sweep/sweep_figure.h"
 #include "views/charts/panel_figures.h"
 #include "views/charts/run_selection.h"
@@ -166,10 +167,14 @@ Figure sweepFigure(const SweepResults& results, const std::string& source, const
     fields.insert(fields.end(), {clusterTimeColumn, epochsColumn});
     result = columnNamed("--result", options.result, sweepResultColumns(),
         result.empty() ? usualResult(results.plan) : result);
-    against = columnNamed(
-        "--against", options.against, fields, against.empty() ? usualField(results.plan) : against);
-    Figure figure
-        = inLanguage(options.language, path, [&] { return sweepChart(results, result, against); });
+    against = columnNamed("--against", options.against, fields,
+        against.empty() ? usualAgainst(results.plan, result) : against);
+    if (isGiven(options, "--equation") && !offersEquations(results.plan, result, against)
+        && results.plan.study != batchPaperSweep)
+        say("warning: --equation has no effect. It needs the epoch time or the throughput of "
+            "paper-models or paper-models-measured, against the workers.");
+    Figure figure = inLanguage(options.language, path,
+        [&] { return sweepChart(results, result, against, options.equation); });
     if (figure.isEmpty())
         throw ScenarioError("FILE", source + ": " + figure.emptyText.toStdString());
     return figure;
@@ -228,17 +233,22 @@ void exportFigureAgain(
     if (options.language.empty())
         options.language = own;
     const bool isRebuilt = hasTable
-        && (options.result || options.against
+        && (options.result || options.against || options.equation
             || (isGiven(options, "--lang") && endingOf(path) != ".csv"));
     if (isRebuilt) {
         const QStringList labels = figureLabels(kept);
+        options.equation = options.equation || !kept.x.panels.isEmpty();
         kept = sweepFigure(
             sweepResultsOfFigure(figure), figure, path, options, fact("result"), fact("against"));
         if (options.against && figureLabels(kept) != labels) // they named other series
             style.names.clear();
+        if (figureLabels(kept) != labels)
+            style.curves.clear();
     } else {
         useLanguage(own);
     }
+    if (options.curves) // they named the curves of another selection
+        style.names.clear();
     saveWithCaption(kept, styleFrom(options, style), path, options, !options.size && !isRebuilt);
 }
 

@@ -6,6 +6,7 @@
 #include "engine/base/error.h"
 #include "engine/base/file_text.h"
 #include "engine/export/export_data.h"
+#include "views/figure/curve_filter.h"
 #include "views/figure/figure_caption.h"
 #include "views/figure/figure_export.h"
 #include "views/figure/log_axis.h"
@@ -57,9 +58,26 @@ void warnOfMissingFont(const QString& family) {
             + " is used instead.");
 }
 
+void checkCurves(const Figure& figure, const FigureStyle& style, const std::string& path) {
+    const QStringList names = curveNames(figure);
+    const QString unmatched = unmatchedCurveText(figure, style.curves);
+    if (!unmatched.isEmpty() && names.isEmpty())
+        say("warning: --curves has no effect. This chart has no named curves.");
+    else if (!unmatched.isEmpty())
+        throw ScenarioError("--curves",
+            "\"" + unmatched.toStdString() + "\" is in the name of none of these curves: "
+                + names.join(QStringLiteral("; ")).toStdString());
+    const Figure selected = withCurves(figure, style.curves);
+    if (const QString text = suggestedCurveText(selected); !text.isEmpty() && !isTable(path))
+        say("note: " + std::to_string(curveNames(selected).size())
+            + " curves are hard to tell apart. Select fewer by a part of their names, as in "
+              "--curves \""
+            + text.toStdString() + "\".");
+}
+
 void checkNamesAndAxis(
     const Figure& figure, const FigureStyle& style, const ChartOptions& options) {
-    const QStringList labels = figureLabels(figure);
+    const QStringList labels = figureLabels(withCurves(figure, style.curves));
     if (!style.names.isEmpty() && labels.isEmpty())
         say("warning: --names has no effect. This chart has no series or bars to name.");
     else if (options.names && style.names.size() > labels.size())
@@ -115,6 +133,8 @@ FigureStyle styleFrom(const ChartOptions& options, FigureStyle style) {
         style.caption = QString::fromStdString(*options.caption);
     if (options.names)
         style.names = namesFromText(QString::fromStdString(*options.names));
+    if (options.curves)
+        style.curves = namesFromText(QString::fromStdString(*options.curves));
     style.logY = options.logY.value_or(style.logY);
     if (options.plain && options.title)
         say("warning: --title has no effect with --plain.");
@@ -160,8 +180,10 @@ Figure inLanguage(
 
 FigureStyle saveWithCaption(const Figure& figure, FigureStyle style, const std::string& path,
     const ChartOptions& options, bool keepsHeight) {
-    if (!figure.isEmpty())
+    if (!figure.isEmpty()) {
+        checkCurves(figure, style, path);
         checkNamesAndAxis(figure, style, options);
+    }
     const bool statesHeight = options.size && options.size->find('x') != std::string::npos;
     if (!isTable(path))
         warnOfMissingFont(style.fontFamily);

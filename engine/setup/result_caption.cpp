@@ -125,7 +125,8 @@ void ResultCaptioner::separate() {
 
 /// A caption does not repeat a part of a name.
 bool ResultCaptioner::isInName(
-    const SettingPhrase& phrase, std::size_t index, const QString& name) const {
+    const SettingPhrase& phrase, std::size_t index, const QString& label) const {
+    const QString name = label.endsWith(u'*') ? label.left(label.size() - 1) : label;
     const auto says = [&name](const QString& text) {
         return QStringLiteral(", %1, ").arg(name).contains(QStringLiteral(", %1, ").arg(text))
             || name == capital(text) || name.startsWith(capital(text) + QStringLiteral(", "));
@@ -135,6 +136,10 @@ bool ResultCaptioner::isInName(
     const bool isBriefEnough = phrase.path == "training.optimizer"
         || (phrase.path == "training.batch" && !splitsModel(kind))
         || (phrase.path == "architecture.kind" && !updatesOnArrival(kind));
+    if (phrase.path == "architecture.zero_stage"
+        && name.contains(
+            QStringLiteral("ZeRO-%1").arg(QString::number(scenario.architecture.zeroStage))))
+        return true;
     return concerns(phrase, m_naming.inLabels) || (phrase.head.isEmpty() && says(phrase.text))
         || (isBriefEnough && says(settingText(phrase.path, scenario, NameStyle::Brief)));
 }

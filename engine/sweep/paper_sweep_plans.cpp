@@ -218,6 +218,33 @@ constexpr const char* accuracyPlan = R"({
   "repeat": 10, "simulate": true, "train": true
 })";
 
+constexpr const char* lossCurvesPlan = R"({
+  "ringside_sweep": 1,
+  "scenario": { "name": "paper-loss-curves",
+    "notes": "Figure 10 of arXiv 1908.04207: in each step, one random worker of eight is delayed. The hyperplane has 256 dimensions instead of 8,192, and we chose a learning rate at which the loss falls for all 48 epochs. The times can be compared with the paper's, but the losses cannot.",
+    "cluster": { "workers": 8, "compute": { "kind": "fixed", "seconds": 0.4065 },
+      "stragglers": [{ "kind": "random", "count": 1, "delay_s": 0.2 }] },
+    "model": { "layers": [256, 1], "loss": "mean_squared_error" },
+    "data": { "source": "hyperplane" },
+    "training": { "batch": 256, "epochs": 48, "learning_rate": 0.004 } },
+  "vary": { "architecture.kind": ["ring", "eager-solo"],
+    "cluster.stragglers[0].delay_s": [0.2, 0.4] },
+  "repeat": 5, "simulate": true, "train": true
+})";
+
+constexpr const char* accuracyCurvesPlan = R"({
+  "ringside_sweep": 1,
+  "scenario": { "name": "paper-accuracy-curves",
+    "notes": "Figure 13 of arXiv 1908.04207, with an MLP on small images instead of an LSTM on videos. Compute times vary like video lengths. As in the authors' released code, late gradients are dropped, and every run has the same number of steps.",
+    "architecture": { "late_gradient": "drop", "missed_results": "newest", "late_worker": "catchup",
+      "full_round_every": 33 },
+    "cluster": { "workers": 8, "segment_bytes": 65536, "compute": { "kind": "fixed", "seconds": 0.05 },
+      "stragglers": [{ "kind": "video_like" }] },
+    "training": { "batch": 25, "epochs": 8, "learning_rate": 0.1, "evaluate_every_steps": 5 } },
+  "vary": { "architecture.kind": ["ring", "eager-majority", "eager-solo"] },
+  "repeat": 10, "simulate": true, "train": true
+})";
+
 // The paper's single node takes 1.56 steps per second, which gives the compute time.
 constexpr const char* baselinePlan = R"({
   "ringside_sweep": 1,
@@ -304,6 +331,10 @@ std::vector<BuiltInSweep> paperSweeps() {
             shardPlan, "samples_per_s"},
         {"paper-asynchronous", "Does the ranking hold without synchronization? (arXiv 1909.02061)",
             asynchronousPlan, "speedup"},
+        {lossCurvesSweep, "How fast does the loss fall? (arXiv 1908.04207, Figure 10)",
+            lossCurvesPlan, "test_loss"},
+        {accuracyCurvesSweep, "How fast does the accuracy rise? (arXiv 1908.04207, Figure 13)",
+            accuracyCurvesPlan, "test_accuracy"},
         {eagerPaperSweep, "How much faster is eager-SGD? (arXiv 1908.04207)", eagerPlan, "speedup"},
         {measuredEagerSweep, "How much faster is eager-SGD on real links? (arXiv 1908.04207)",
             measuredEagerPlan, "speedup"},

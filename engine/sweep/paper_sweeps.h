@@ -16,7 +16,8 @@ inline constexpr std::string_view modelPaperSweep
     orderPaperSweep = "paper-send-order", eagerPaperSweep = "paper-eager",
     accuracyPaperSweep = "paper-accuracy", baselinePaperSweep = "paper-baselines",
     streakPaperSweep = "paper-streaks", driftPaperSweep = "paper-drift",
-    measuredModelSweep = "paper-models-measured", measuredEagerSweep = "paper-eager-measured";
+    measuredModelSweep = "paper-models-measured", measuredEagerSweep = "paper-eager-measured",
+    lossCurvesSweep = "paper-loss-curves", accuracyCurvesSweep = "paper-accuracy-curves";
 std::vector<BuiltInSweep> paperSweeps();
 
 inline constexpr std::string_view stragglerDelayPath = "cluster.stragglers[0].delay_s";

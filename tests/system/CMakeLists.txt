@@ -56,7 +56,7 @@ foreach(name architectures panel_exports transformers)
   ringside_python_test(${name} LABELS quick)
 endforeach()
 foreach(name real_clusters every_setting local_steps learning_results shared_data figures import lms_grading output_paths shaped_links
-    shaped_sweeps)
+    shaped_sweeps paper_charts first_steps)
   ringside_python_test(${name})
 endforeach()
 foreach(name python_allreduce python_training python_checker torchrun torchrun_mistakes torchrun_gpus

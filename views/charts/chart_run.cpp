@@ -8,6 +8,7 @@
 #include "views/figure/figure_chart.h"
 #include "views/figure/figure_fit.h"
 #include "views/figure/figure_markers.h"
+#include "views/figure/line_style.h"
 #include "views/portable/moment/run_store.h"
 #include "views/portable/moment/stage_words.h"
 
@@ -64,15 +65,13 @@ void markPhase(Figure& figure, const ChartRun& run, LearningClock clock, double 
 }
 
 void addRunCurve(Figure& figure, const ChartRun& run, const QList<QPointF>& points) {
-    constexpr qsizetype maxMarkers = 24;
     if (points.isEmpty())
         return;
     const ArchitectureKind kind = run.store->scenario().architecture.kind;
     figure.series.push_back({.name = run.name,
         .endLabel = run.name,
         .architecture = kind,
-        .line = Qt::PenStyle(Qt::SolidLine + figure.series.size() % 5),
-        .marker = points.size() > maxMarkers ? Marker::None : markerOf(kind),
+        .marker = curveMarker(kind, points.size()),
         .points = points});
     figure.keyed = true;
 }

@@ -8,6 +8,7 @@
 #include "views/charts/run_figures.h"
 #include "views/figure/figure_fit.h"
 #include "views/figure/figure_markers.h"
+#include "views/figure/line_style.h"
 #include "views/figure/log_axis.h"
 #include "views/portable/moment/run_store.h"
 #include "views/session/measurements.h"
@@ -49,8 +50,7 @@ FigureSeries testSeries(ArchitectureKind kind, const QString& label,
     series.endLabel = quantity == LearningQuantity::Accuracy ? label : series.name;
     series.architecture = kind;
     series.points = evaluationPoints(evaluations, quantity, clock);
-    // Few points are marked one by one, many would hide the line.
-    series.marker = series.points.size() <= 40 ? markerOf(kind) : Marker::None;
+    series.marker = curveMarker(kind, series.points.size());
     return series;
 }
 

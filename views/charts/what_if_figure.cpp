@@ -312,6 +312,11 @@ void WhatIfFigureBuilder::describe() {
                 : tr("%1 to %2 steps per point").arg(*lengths.begin()).arg(*lengths.rbegin()));
     }
     QStringList words;
+    if (sources.contains(EstimateSource::Formula)
+        && sources.erase(EstimateSource::Simulation) > 0) {
+        sources.erase(EstimateSource::Formula);
+        words << tr("predicted by formula or simulation");
+    }
     for (const EstimateSource source : sources)
         words << sourceText(source);
     m_figure.stamps << words.join(QStringLiteral(", "));

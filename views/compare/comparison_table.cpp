@@ -289,7 +289,7 @@ ExportItem comparisonExport(const RunSet& results) {
               return QString::fromStdString(failureToWrite(path.toStdString(),
                   path.endsWith(QLatin1String(".json"), Qt::CaseInsensitive)
                       ? json + '\n'
-                      : tableText(table).toStdString()));
+                      : tableText(table, CsvReader::Spreadsheet).toStdString()));
           };
     return {ComparisonText::tr("Comparison table"), "comparison",
         {ComparisonText::tr("CSV table (*.csv)"),

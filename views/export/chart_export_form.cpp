@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/export/chart_export_form.h"
 
+#include "views/figure/curve_filter.h"
 #include "views/figure/figure_caption.h"
 #include "views/figure/figure_export.h"
 #include "views/figure/log_axis.h"
@@ -66,6 +67,7 @@ ChartExportForm::ChartExportForm(
     makeTextRows(form);
     makeCopyRows(form);
     connect(m_chart, &QComboBox::currentIndexChanged, m_names, &QLineEdit::clear);
+    connect(m_chart, &QComboBox::currentIndexChanged, m_curves, &QLineEdit::clear);
     connect(m_chart, &QComboBox::currentIndexChanged, this,
         [this] { m_logY->setChecked(chart().recipe.style.logY); });
     connect(m_chart, &QComboBox::currentIndexChanged, this, &ChartExportForm::showSteps);
@@ -161,6 +163,10 @@ void ChartExportForm::showChart() {
                            "with commas, or with semicolons if a name has a comma.")
         + QStringLiteral("\n\n") + labels.join(u'\n'));
     m_names->setEnabled(!labels.isEmpty());
+    m_curves->setToolTip(tr("Show only the curves with one of these texts in their name. Separate "
+                            "the texts with commas.")
+        + QStringLiteral("\n\n") + curveNames(shown.figure).join(u'\n'));
+    m_curves->setEnabled(curveNames(shown.figure).size() > 1 || !m_curves->text().isEmpty());
     const QString whyLinear = whyNoLogY(shown.figure);
     m_logY->setEnabled(whyLinear.isEmpty());
     m_logY->setToolTip(whyLinear);
@@ -237,6 +243,7 @@ FigureStyle ChartExportForm::figureStyle() const {
     style.title = m_title->text();
     style.caption = m_caption->text();
     style.names = namesFromText(m_names->text());
+    style.curves = namesFromText(m_curves->text());
     style.logY = m_logY->isChecked();
     return style;
 }
@@ -257,12 +264,20 @@ void ChartExportForm::changed() {
     named = withCaption(named);
     m_description->setPlainText(figureCaption(withStyle(named, figureStyle())));
     QString error = faultOf(figureStyle());
-    if (const qsizetype count = figureLabels(named).size(); figureStyle().names.size() > count)
+    const Figure selected = withCurves(named, figureStyle().curves);
+    if (const qsizetype count = figureLabels(selected).size(); figureStyle().names.size() > count)
         error = tr("Too many names: this chart has only %1.").arg(count);
+    if (const QString text = unmatchedCurveText(named, figureStyle().curves); !text.isEmpty())
+        error = tr("No curve has \"%1\" in its name.").arg(text);
     if (chart().isMissing)
         error = tr("This chart is not available at the moment.");
     m_copyButtons->setEnabled(!chart().isMissing);
-    setStatus(error, error.isEmpty());
+    if (const QString text = suggestedCurveText(selected); error.isEmpty() && !text.isEmpty())
+        setStatus(tr("%1 curves are hard to tell apart. To select fewer, type a part of their "
+                     "names under Curves, such as \"%2\".")
+                      .arg(QString::number(curveNames(selected).size()), text));
+    else
+        setStatus(error, error.isEmpty());
     m_timer.start();
 }
 
@@ -311,7 +326,7 @@ void ChartExportForm::write(const QString& path) {
     FigureRecipe recipe = chart().recipe;
     recipe.style = readableStyle();
     recipe.name = QFileInfo(path).completeBaseName();
-    QString error = saveFigure(chart().figure, recipe.style, path);
+    QString error = saveFigure(chart().figure, recipe.style, path, CsvReader::Spreadsheet);
     if (error.isEmpty())
         emit styleUsed(figureStyle());
     if (error.isEmpty() && !chart().runFile.isEmpty())
@@ -364,11 +379,15 @@ void ChartExportForm::makeSizeRows(QFormLayout* form) {
 }
 
 void ChartExportForm::makeSeriesRows(QFormLayout* form) {
+    m_curves = new QLineEdit(this);
+    m_curves->setPlaceholderText(tr("all"));
     m_names = new QLineEdit(this);
     m_names->setPlaceholderText(tr("automatic"));
     m_logY = new QCheckBox(tr("Lo&garithmic y axis"), this);
+    form->addRow(tr("Cur&ves"), m_curves);
     form->addRow(tr("Na&mes"), m_names);
     form->addRow(m_logY);
+    connect(m_curves, &QLineEdit::textChanged, this, &ChartExportForm::changed);
     connect(m_names, &QLineEdit::textChanged, this, &ChartExportForm::changed);
     connect(m_logY, &QCheckBox::toggled, this, &ChartExportForm::changed);
 }

@@ -96,6 +96,7 @@ private:
     QCheckBox* m_stamped = nullptr;
     QLineEdit* m_title = nullptr;
     QLineEdit* m_caption = nullptr;
+    QLineEdit* m_curves = nullptr;
     QLineEdit* m_names = nullptr;
     QCheckBox* m_logY = nullptr;
     QPlainTextEdit* m_description = nullptr;

@@ -164,7 +164,9 @@ void DataExportForm::setContents(std::vector<ExportItem> items,
     const auto before = m_list->currentItem() ? std::optional(previewInput()) : std::nullopt;
     for (const ExportableChart& chart : charts)
         items.push_back({tr("Chart: %1").arg(chart.figure.title), "chart", {"CSV (*.csv)"},
-            [figure = chart.figure](const QString& path) { return saveFigure(figure, {}, path); },
+            [figure = chart.figure](const QString& path) {
+                return saveFigure(figure, {}, path, CsvReader::Spreadsheet);
+            },
             figureTable(chart.figure)});
     setItems(std::move(items));
     m_whyNoRuns = whyNoRuns;

@@ -13,6 +13,7 @@
 #include <QStringList>
 #include <QVariant>
 
+#include <cstdint>
 #include <memory>
 #include <optional>
 #include <vector>
@@ -196,7 +197,7 @@ struct Figure {
     std::vector<FigureMark> marks; ///< faults and changes; only with series
     std::vector<FigureLegend> legend;
     bool marksApart = false; ///< coinciding markers are nested by size; see marker_layout.h
-    bool keyed = false; ///< dashes follow each series' line style instead of its architecture
+    bool keyed = false; ///< curves differ by their dashes on screen too; see line_style.h
     bool columns = false; ///< the points of the series are upright bars, grouped by x
     bool labelsAtEnds = false; ///< the series' names stand right of the plot, not in the legend
     /// A series' colour depends only on its architecture and variant, and repeats every five
@@ -238,8 +239,11 @@ struct FigureTable {
 /// y. Bars: a row a bar, a column a
 /// part. Matrix: a row a row.
 FigureTable figureTable(const Figure& figure);
+/// A spreadsheet needs a byte order mark for text beyond ASCII. A script would take that mark for a
+/// part of the first column's name.
+enum class CsvReader : std::uint8_t { Script, Spreadsheet };
 /// The table as RFC 4180 text in UTF-8; numbers with a dot, to 17 digits where needed, so that they
 /// read back equal.
-QByteArray tableText(const FigureTable& table);
+QByteArray tableText(const FigureTable& table, CsvReader reader = CsvReader::Script);
 
 } // namespace ringside

@@ -104,12 +104,17 @@ private:
         const qsizetype reach = m_pitch < 0.8 * m_line ? (m_rowsPerText + 1) / 2 : 0;
         if (row < reach || row + reach >= m_bars.rows.size())
             return false;
-        const QRectF box = pieceRect(row, index);
+        QRectF box = pieceRect(row, index);
         for (qsizetype other = row - reach; other <= row + reach; ++other)
             if (const QRectF piece = pieceRect(other, index);
                 std::abs(piece.left() - box.left()) + std::abs(piece.right() - box.right())
                 > m_line)
                 return false;
+        if (const double mark = m_bars.marks.value(row, NAN); std::isfinite(mark))
+            if (const double x = xOf(mark);
+                x > box.left() && x < box.right()) // the wider side of it
+                box = x > box.center().x() ? box.adjusted(0, 0, x - box.right(), 0)
+                                           : box.adjusted(x - box.left(), 0, 0, 0);
         m_painter.setFont(
             m_chart.textFont(0, part.fill == BarFill::Waiting ? QFont::DemiBold : QFont::Normal));
         const QFontMetricsF metrics(m_painter.font());

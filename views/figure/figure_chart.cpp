@@ -4,6 +4,7 @@
 #include "engine/catalog/catalog.h"
 #include "views/figure/figure_columns.h"
 #include "views/figure/figure_overlay.h"
+#include "views/figure/line_style.h"
 
 #include <QGraphicsLayout>
 #include <QGraphicsPathItem>
@@ -223,7 +224,7 @@ void FigureChart::replacePoints() {
         if (series.line == Qt::NoPen)
             continue;
         const auto parts
-            = clippedToBox(decimated(m_figure.series[i].points, pointsASeries), x, m_figure.y);
+            = clippedToBox(decimated(drawnLine(m_figure, series), pointsASeries), x, m_figure.y);
         for (const QList<QPointF>& part : parts) {
             if (used == m_lines.size()) {
                 auto* shown = new QLineSeries;
@@ -247,32 +248,10 @@ void FigureChart::replacePoints() {
     }
 }
 
-/// Short enough for a piece of each to be known in the key, and unlike without colours.
-static QList<qreal> dashesInKey(Qt::PenStyle line) {
-    switch (line) {
-    case Qt::DashLine:
-        return {4, 2};
-    case Qt::DotLine:
-        return {1.2, 2.2};
-    case Qt::CustomDashLine:
-        return {9, 2.5};
-    case Qt::DashDotLine:
-        return {5, 1.6, 1.2, 1.6};
-    case Qt::DashDotDotLine:
-        return {2.2, 1.6};
-    default:
-        return {};
-    }
-}
-
 QPen FigureChart::linePen(const FigureSeries& series) const {
     const double width = std::max(0.8, series.width * (m_standalone ? 0.65 : 0.85)) * m_lineScale;
     QPen pen(colourOf(series), width, series.line, Qt::FlatCap, Qt::RoundJoin);
-    if (series.line == Qt::DotLine)
-        pen.setDashPattern({1.2, 2.4});
-    if (series.line == Qt::DashLine && series.architecture)
-        pen.setDashPattern(dashesOf(*series.architecture));
-    if (const auto dashes = dashesInKey(series.line); m_figure.keyed && !dashes.isEmpty())
+    if (const auto dashes = dashPattern(m_figure, series, m_standalone); !dashes.isEmpty())
         pen.setDashPattern(dashes);
     return pen;
 }

@@ -3,6 +3,7 @@
 
 #include "engine/base/error.h"
 #include "engine/base/export_file.h"
+#include "views/figure/curve_filter.h"
 #include "views/figure/figure_caption.h"
 #include "views/figure/figure_chart.h"
 #include "views/figure/figure_fit.h"
@@ -51,6 +52,11 @@ double scaleOf(const FigureStyle& style) {
 /// Size in units of 1/96 inch.
 QSizeF unitsOf(const FigureStyle& style) {
     return style.millimetres / millimetresPerInch * unitsPerInch;
+}
+
+/// The selected curves, under the style's names.
+Figure withSeriesOf(const Figure& figure, const FigureStyle& style) {
+    return withOwnNames(withCurves(figure, style.curves), style.names);
 }
 
 Figure styled(const Figure& figure, const FigureStyle& style) {
@@ -165,7 +171,7 @@ QImage paintedImage(const FigureStyle& style, const std::function<void(QPainter&
 QString descriptionOf(const Figure& figure, const FigureStyle& style) {
     return QStringLiteral("%1 %2 %3")
         .arg(style.caption, figureCaption(withStyle(figure, style)),
-            figureResult(withOwnNames(figure, style.names)))
+            figureResult(withSeriesOf(figure, style)))
         .trimmed();
 }
 
@@ -279,7 +285,7 @@ QByteArray withFontFallbacks(const QByteArray& svg, const FigureStyle& style) {
 
 /// The table with the seeds of its runs and the version in every row: a CSV has no other place.
 FigureTable withSource(const Figure& figure, const FigureStyle& style) {
-    FigureTable table = figureTable(withOwnNames(publishedFigure(figure), style.names));
+    FigureTable table = figureTable(withSeriesOf(publishedFigure(figure), style));
     QStringList seeds;
     for (const FigureRun& run : figure.runs)
         if (const QString seed = QString::number(run.seed); !seeds.contains(seed))
@@ -295,7 +301,7 @@ FigureTable withSource(const Figure& figure, const FigureStyle& style) {
 } // namespace
 
 Figure withStyle(const Figure& figure, const FigureStyle& style) {
-    const Figure named = withOwnNames(figure, style.names);
+    const Figure named = withSeriesOf(figure, style);
     return style.logY ? withLogY(named) : named;
 }
 
@@ -492,8 +498,7 @@ Figure figureFromSource(const QByteArray& source, FigureStyle* style, QString* f
 
 std::unique_ptr<QMimeData> figureMimeData(const Figure& figure, const FigureStyle& style) {
     auto data = std::make_unique<QMimeData>();
-    const QByteArray table
-        = tableText(figureTable(withOwnNames(publishedFigure(figure), style.names)));
+    const QByteArray table = tableText(figureTable(withSeriesOf(publishedFigure(figure), style)));
     data->setImageData(figureImage(figure, style));
     data->setData(QStringLiteral("image/svg+xml"), figureSvg(figure, style));
     data->setData(QStringLiteral("text/csv"), table);
@@ -513,7 +518,8 @@ QStringList figureFilters() {
         QCoreApplication::translate("FigureExport", "CSV data (*.csv)")};
 }
 
-QString saveFigure(const Figure& figure, const FigureStyle& style, const QString& path) {
+QString saveFigure(
+    const Figure& figure, const FigureStyle& style, const QString& path, CsvReader reader) {
     const QString ending = QFileInfo(path).suffix().toLower();
     if (!figureEndings().contains(ending))
         return QCoreApplication::translate(
@@ -521,8 +527,8 @@ QString saveFigure(const Figure& figure, const FigureStyle& style, const QString
             .arg(path);
     const QByteArray bytes = ending == QStringLiteral("svg") ? figureSvg(figure, style)
         : ending == QStringLiteral("pdf")                    ? figurePdf(figure, style)
-        : ending == QStringLiteral("csv")                    ? tableText(withSource(figure, style))
-                                                             : figurePng(figure, style);
+        : ending == QStringLiteral("csv") ? tableText(withSource(figure, style), reader)
+                                          : figurePng(figure, style);
     if (bytes.isEmpty())
         return QCoreApplication::translate(
             "FigureExport", "The figure could not be written to %1: %2.")

@@ -27,7 +27,8 @@ QByteArray withSvgWords(QByteArray svg, const SvgWords& words);
 /// A figure for other programs: drawn off screen in the given style, whatever the window looks
 /// like. All of them need a QApplication and its thread.
 
-/// With the names and the y axis that the style asks for. Every function below applies this.
+/// With the curves, the names and the y axis that the style asks for. Every function below applies
+/// this.
 Figure withStyle(const Figure& figure, const FigureStyle& style);
 /// The style with a taller page if the figure's rows, a long legend or the texts around the plot
 /// need it. A slide keeps its size.
@@ -63,6 +64,7 @@ QStringList figureEndings();
 QStringList figureFilters();
 /// Writes by the name's ending, whole or not at all. Returns what went wrong, empty when all is
 /// well.
-QString saveFigure(const Figure& figure, const FigureStyle& style, const QString& path);
+QString saveFigure(const Figure& figure, const FigureStyle& style, const QString& path,
+    CsvReader reader = CsvReader::Script);
 
 } // namespace ringside

@@ -7,6 +7,7 @@
 #include "views/figure/figure_frame.h"
 #include "views/figure/figure_overlay.h"
 #include "views/figure/figure_points.h"
+#include "views/figure/line_style.h"
 
 #include <QCoreApplication>
 #include <QFontMetricsF>
@@ -39,9 +40,13 @@ LegendItem seriesItem(const FigureChart& chart, std::size_t index) {
         for (const FigureSeries& other : all)
             if (isPartner(other) && other.line == Qt::NoPen && other.filling == MarkerFilling::Full)
                 marks = &other;
+    if (named.line == Qt::DotLine) // only its end is approximate
+        for (const FigureSeries& other : all)
+            if (isPartner(other) && other.line == Qt::SolidLine && other.strength == named.strength)
+                line = &other;
     const bool isCrossed = marks->crossed.size() == marks->points.size();
     return {.entry = {.word = named.endLabel,
-                .marker = isCrossed ? Marker::Saltire : marks->marker,
+                .marker = isCrossed ? Marker::Saltire : drawnMarker(chart.figure(), *marks),
                 .filling = marks->filling},
         .colour = chart.colourOf(named),
         .pen = chart.linePen(*line),
@@ -80,6 +85,8 @@ bool hasCrosses(const Figure& figure) {
 /// series draws it; one that several share is named in words.
 LegendItem drawnStyleItem(const FigureChart& chart, const FigureLegend& entry) {
     const Figure& figure = chart.figure();
+    if (entry.whisker && entry.marker == Marker::None && hasIntervalBands(figure))
+        return styleItem(chart, {FigureLegendText::tr("bands: %1").arg(entry.word)});
     const std::vector<const FigureSeries*> series = seriesInStyle(figure, entry);
     if (series.empty() || figure.columns || (entry.marker == Marker::Saltire && hasCrosses(figure)))
         return styleItem(chart, entry);

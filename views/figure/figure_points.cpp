@@ -3,6 +3,7 @@
 
 #include "views/figure/figure_chart.h"
 #include "views/figure/figure_columns.h"
+#include "views/figure/line_style.h"
 #include "views/figure/marker_layout.h"
 
 #include <QPainterPath>
@@ -66,8 +67,8 @@ QRectF boxOf(const FigureChart& chart) {
 /// Kept inside the plot by its outline: SVG files are not clipped.
 void paintBand(QPainter& painter, const FigureChart& chart, const FigureSeries& series) {
     const FigureAxis& y = chart.figure().y;
-    const qsizetype count
-        = std::min({series.points.size(), series.bandLow.size(), series.bandHigh.size()});
+    const BandEdges band = bandOf(chart.figure(), series);
+    const qsizetype count = std::min({series.points.size(), band.low.size(), band.high.size()});
     if (count < 2)
         return;
     QPolygonF edge;
@@ -77,9 +78,9 @@ void paintBand(QPainter& painter, const FigureChart& chart, const FigureSeries& 
             edge << chart.toScene(QPointF(series.points[i].x(), std::clamp(value, y.low, y.high)));
     };
     for (qsizetype i = 0; i < count; ++i)
-        add(i, series.bandHigh[i]);
+        add(i, band.high[i]);
     for (qsizetype i = count; i-- > 0;)
-        add(i, series.bandLow[i]);
+        add(i, band.low[i]);
     QColor ground = chart.colourOf(series);
     ground.setAlphaF(0.16f);
     painter.setPen(Qt::NoPen);
@@ -180,8 +181,10 @@ void paintPoints(QPainter& painter, const FigureChart& chart) {
             paintMarker(painter, chart, markerPath(series.marker, marker.centre, marker.radius),
                 series.filling, chart.colourOf(series));
     }
+    const bool hasBands = hasIntervalBands(chart.figure());
     for (const PlacedMarker& marker : markers)
-        paintWhiskers(painter, chart, marker);
+        if (!hasBands || !hasIntervalBand(chart.figure(), *marker.series))
+            paintWhiskers(painter, chart, marker);
     painter.setBrush(Qt::NoBrush);
 }
 

@@ -121,7 +121,8 @@ QJsonObject styleToJson(const FigureStyle& style) {
         {QStringLiteral("titled"), style.titled}, {QStringLiteral("stamped"), style.stamped},
         {QStringLiteral("title"), style.title}, {QStringLiteral("caption"), style.caption},
         {QStringLiteral("names"), QJsonArray::fromStringList(style.names)},
-        {QStringLiteral("log_y"), style.logY}};
+        {QStringLiteral("log_y"), style.logY},
+        {QStringLiteral("curves"), QJsonArray::fromStringList(style.curves)}};
 }
 
 FigureStyle styleFromJson(const QJsonObject& json, QString* fault) {
@@ -140,6 +141,7 @@ FigureStyle styleFromJson(const QJsonObject& json, QString* fault) {
     style.caption = json[QStringLiteral("caption")].toString();
     style.names = json[QStringLiteral("names")].toVariant().toStringList();
     style.logY = json[QStringLiteral("log_y")].toBool();
+    style.curves = json[QStringLiteral("curves")].toVariant().toStringList();
     const QString look = json[QStringLiteral("look")].toString(QStringLiteral("paper"));
     if (const auto known = lookFromId(look))
         style.look = *known;

@@ -31,6 +31,7 @@ struct FigureStyle {
     QString caption;
     QStringList names; ///< in place of the figure's own; see withOwnNames()
     bool logY = false;
+    QStringList curves; ///< see withCurves(); empty = all
     bool operator==(const FigureStyle&) const = default;
 
     Theme theme() const;
@@ -59,7 +60,7 @@ std::optional<FigureLook> lookFromId(const QString& id);
 std::optional<QSizeF> sizeFromText(const QString& text);
 
 /// JSON of a style: size_mm, dpi, font, font_pt, look, titled, stamped, title, caption, names,
-/// log_y.
+/// log_y, curves.
 QJsonObject styleToJson(const FigureStyle& style);
 /// Missing fields keep their defaults; `fault` says what is wrong, with the field's name, and is
 /// empty when all is well.

@@ -127,7 +127,7 @@ FigureTable figureTable(const Figure& figure) {
     return table;
 }
 
-QByteArray tableText(const FigureTable& table) {
+QByteArray tableText(const FigureTable& table, CsvReader reader) {
     const auto line = [](const QVariantList& cells) {
         QByteArray text;
         for (const QVariant& cell : cells)
@@ -140,7 +140,8 @@ QByteArray tableText(const FigureTable& table) {
     QByteArray text = line(head);
     for (const QVariantList& row : table.rows)
         text += line(row);
-    return text;
+    const bool isAscii = std::ranges::all_of(text, [](unsigned char byte) { return byte < 0x80; });
+    return reader == CsvReader::Script || isAscii ? text : text.prepend("\xEF\xBB\xBF");
 }
 
 } // namespace ringside

@@ -4,6 +4,7 @@
 #include "views/figure/figure_chart.h"
 #include "views/figure/figure_columns.h"
 #include "views/figure/figure_points.h"
+#include "views/figure/line_style.h"
 
 #include <QCoreApplication>
 #include <QFontMetricsF>
@@ -22,7 +23,8 @@ void addLineRects(
     std::vector<QRectF>& rects, const FigureChart& chart, const FigureSeries& series) {
     constexpr double pieceLength = 6, maxPieces = 400;
     const Figure& figure = chart.figure();
-    for (const auto& part : clippedToBox(decimated(series.points, 600), figure.x, figure.y))
+    for (const auto& part :
+        clippedToBox(decimated(drawnLine(figure, series), 600), figure.x, figure.y))
         for (qsizetype i = 1; i < part.size(); ++i) {
             const QLineF line(chart.toScene(part[i - 1]), chart.toScene(part[i]));
             const int pieces = 1 + int(std::min(maxPieces, line.length() / pieceLength));

@@ -3,6 +3,7 @@
 
 #include "views/figure/figure_chart.h"
 #include "views/figure/figure_points.h"
+#include "views/figure/line_style.h"
 
 #include <algorithm>
 
@@ -49,8 +50,9 @@ std::vector<PlacedMarker> layOutMarkers(const FigureChart& chart) {
     const QRectF plot = chart.plotArea().adjusted(-1, -1, 1, 1);
     std::vector<PlacedMarker> markers;
     for (const FigureSeries& series : chart.figure().series) {
-        if (series.marker == Marker::None && series.halfIntervals.isEmpty()
-            && series.halfWidths.isEmpty())
+        const bool hasWhiskers = !hasIntervalBand(chart.figure(), series)
+            && !(series.halfIntervals.isEmpty() && series.halfWidths.isEmpty());
+        if (drawnMarker(chart.figure(), series) == Marker::None && !hasWhiskers)
             continue;
         constexpr qsizetype maxMarkers = 400; // more would only cover each other
         for (qsizetype i = 0; i < series.points.size(); i += 1 + series.points.size() / maxMarkers)

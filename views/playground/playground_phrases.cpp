@@ -63,8 +63,8 @@ constexpr std::pair<const char*, const char*> ownPhrases[]{
     {"explore", QT_TRANSLATE_NOOP("PlaygroundText", "Change this run in the playground")},
     {"kept",
         QT_TRANSLATE_NOOP("PlaygroundText",
-            "This browser keeps your answers to all lessons. The file that you save contains them "
-            "all.")},
+            "Save your answers after each lesson. This browser keeps them, but may delete them "
+            "after a week. The file that you save contains all lessons.")},
     {"forget", QT_TRANSLATE_NOOP("PlaygroundText", "Delete my answers")},
     {"forget-question",
         QT_TRANSLATE_NOOP(

@@ -21,7 +21,6 @@
 #include <QPolygonF>
 
 #include <algorithm>
-#include <array>
 #include <cmath>
 #include <map>
 
@@ -134,26 +133,20 @@ double drawnHalfWidth(const Estimate& estimate) {
 /// Points of one line of the chart, from left to right whatever order the values were written in.
 class LineSeries {
 public:
-    LineSeries(const SweepResults& results, const std::string& result, const std::string& against)
+    LineSeries(const SweepResults& results, const std::string& result, const std::string& against,
+        bool showsPublished = true)
         : m_results(results)
         , m_result(result)
         , m_against(against)
         , m_along(placeOf(results.plan, against))
-        , m_baselineWorkers(baselineWorkers(results.plan, results.means, result)) {
+        , m_baselineWorkers(baselineWorkers(results.plan, results.means, result))
+        , m_showsPublished(showsPublished) {
         if (m_along < results.plan.axes.size())
             m_scale.emplace(results.plan.axes[m_along]);
     }
 
-    /// `place`: among the named lines; each has dashes of its own. What is predicted is never
-    /// solid.
-    void add(Figure& figure, const SweepLine& line, std::size_t place) const {
-        constexpr std::array styles{Qt::SolidLine, Qt::DashLine, Qt::DotLine, Qt::CustomDashLine,
-            Qt::DashDotLine, Qt::DashDotDotLine};
-        FigureSeries model = modelOf(line);
-        model.line
-            = showsPublishedEquations(m_results.plan) || m_results.plan.study == measuredEagerSweep
-            ? Qt::DashLine
-            : styles[1 + place % (styles.size() - 1)];
+    void add(Figure& figure, const SweepLine& line) const {
+        const FigureSeries model = modelOf(line);
         FigureSeries dots;
         for (const SweepMean* mean : line.points)
             addPoint(dots, *mean);
@@ -166,22 +159,13 @@ public:
         dots.filling = line.filling;
         dots.width = 1.5;
         const bool alone = !model.points.isEmpty() || !line.named || isCategorical();
-        dots.line = alone ? Qt::NoPen : styles[place % styles.size()];
-        if (dots.line == Qt::DotLine && showsPublishedValues(m_results.plan))
-            dots.line = Qt::DashDotLine; // dots stand for published values
+        dots.line = alone ? Qt::NoPen : Qt::SolidLine;
         FigureSeries published = publishedOf(line);
-        if (!published.points.isEmpty())
+        if (!published.points.isEmpty() && m_showsPublished)
             figure.series.push_back(std::move(published));
         if (!model.points.isEmpty() && line.named)
             figure.series.push_back(model);
         figure.series.push_back(std::move(dots));
-    }
-
-    /// Two equations per line would hide each other in one plot.
-    bool hasPanelPerLine() const {
-        const SweepPlan& plan = m_results.plan;
-        return showsPublishedEquations(plan) && m_against == "cluster.workers" && m_scale
-            && placeOf(plan, runKindPath) == plan.axes.size() && plan.axes.size() == 2;
     }
 
     /// Epoch time or throughput without any communication.
@@ -390,6 +374,7 @@ private:
     FigureSeries modelOf(const SweepLine& line) const {
         FigureSeries series{.name = SweepChartText::tr("%1, predicted").arg(line.name),
             .architecture = line.kind,
+            .line = Qt::DashLine,
             .width = 1.5,
             .points = equationAtRuns(line, "corrected_epoch_s")};
         const ModelCurve* curve = curveOf(line);
@@ -417,6 +402,7 @@ private:
     const std::string& m_against;
     std::size_t m_along;
     std::optional<int> m_baselineWorkers; ///< set if the result is a speed-up over workers
+    bool m_showsPublished;
     std::optional<FieldScale> m_scale; ///< none: a result stands along x
 };
 
@@ -455,12 +441,10 @@ void addPanels(Figure& figure, std::vector<Panel> panels, const FigureAxis& axis
 
 std::vector<FigureSeries> seriesOf(const LineSeries& series, const std::vector<SweepLine>& lines) {
     Figure figure;
-    std::size_t named = 0;
     const std::vector<int> ofLines = series.orderOf(lines);
     std::vector<int> order;
     for (const SweepLine& line : lines) {
-        series.add(figure, line, named);
-        named += line.named;
+        series.add(figure, line);
         order.resize(figure.series.size(), ofLines[std::size_t(&line - lines.data())]);
     }
     assignShades(figure.series, order);
@@ -566,6 +550,17 @@ std::string usualField(const SweepPlan& plan) {
     return field.empty() && !plan.axes.empty() ? plan.axes.front().path : field;
 }
 
+std::string usualAgainst(const SweepPlan& plan, const std::string& result) {
+    const bool drawsCurves = plan.study == lossCurvesSweep || plan.study == accuracyCurvesSweep;
+    return drawsCurves && isQuality(result) ? clusterTimeColumn : usualField(plan);
+}
+
+bool offersEquations(const SweepPlan& plan, const std::string& result, const std::string& against) {
+    return showsPublishedEquations(plan) && against == "cluster.workers" && plan.axes.size() == 2
+        && placeOf(plan, against) < 2 && placeOf(plan, runKindPath) == 2
+        && (result == "whole_epoch_s" || result == "samples_per_s");
+}
+
 std::string usualResult(const SweepPlan& plan) {
     const bool learns = !plan.simulate || plan.train;
     if (!supports(plan.base, Capability::Epochs))
@@ -622,8 +617,8 @@ static QString whySweepChartIsEmpty(
     return text;
 }
 
-Figure sweepChart(
-    const SweepResults& results, const std::string& result, const std::string& against) {
+Figure sweepChart(const SweepResults& results, const std::string& result,
+    const std::string& against, bool withEquations) {
     if (against == clusterTimeColumn || against == epochsColumn)
         return sweepLearningCurves(results, result, against);
     Figure figure;
@@ -638,10 +633,11 @@ Figure sweepChart(
     figure.emptyText = whySweepChartIsEmpty(results, result, against);
     if (results.plan.axes.empty())
         return figure;
-    const LineSeries series(results, result, against);
+    const bool offers = offersEquations(results.plan, result, against);
+    const LineSeries series(results, result, against, withEquations || !offers);
     const std::optional<FigureAxis> fieldAxis = series.axis();
     const bool showsStreaks = result == lateStreakColumn && fieldAxis && !series.isCategorical();
-    if (fieldAxis && (showsStreaks || series.hasPanelPerLine()))
+    if (fieldAxis && (showsStreaks || (offers && withEquations)))
         addPanels(figure,
             showsStreaks ? streakPanels(results, against)
                          : panelPerLine(series, linesOf(results, against)),

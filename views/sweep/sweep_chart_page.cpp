@@ -6,6 +6,7 @@
 #include "views/sweep/sweep_words.h"
 #include "views/widgets/plain_label.h"
 
+#include <QCheckBox>
 #include <QComboBox>
 #include <QHBoxLayout>
 #include <QLabel>
@@ -20,6 +21,7 @@ SweepChartPage::SweepChartPage(QWidget* parent)
     : QFrame(parent)
     , m_result(new QComboBox)
     , m_against(new QComboBox)
+    , m_equations(new QCheckBox(tr("Published equations")))
     , m_controls(new QHBoxLayout)
     , m_chart(new ChartPanel) {
     setObjectName(QStringLiteral("panel"));
@@ -38,6 +40,7 @@ SweepChartPage::SweepChartPage(QWidget* parent)
     m_controls->addWidget(m_result, 1);
     m_controls->addWidget(plainLabel(tr("against"), "secondary", this));
     m_controls->addWidget(m_against, 1);
+    m_controls->addWidget(m_equations);
     m_controls->addStretch();
     auto* column = new QVBoxLayout(this);
     column->setContentsMargins(8, 8, 8, 2);
@@ -45,6 +48,7 @@ SweepChartPage::SweepChartPage(QWidget* parent)
     column->addWidget(m_chart, 1);
     for (QComboBox* box : {m_result, m_against})
         connect(box, &QComboBox::currentIndexChanged, this, &SweepChartPage::draw);
+    connect(m_equations, &QCheckBox::toggled, this, &SweepChartPage::draw);
     draw();
 }
 
@@ -59,6 +63,7 @@ void SweepChartPage::setResults(const SweepResults& results) {
         return paths;
     };
     const bool otherFields = pathsOf(results.plan) != pathsOf(m_results.plan)
+        || results.plan.study != m_results.plan.study
         || workloadOf(results.plan.base) != workloadOf(m_results.plan.base);
     m_results = results;
     if (otherFields)
@@ -75,22 +80,25 @@ void SweepChartPage::offerFields() {
     };
     for (const SweepAxis& axis : m_results.plan.axes)
         add(axis.path);
-    m_against->setCurrentIndex(
-        std::max(0, m_against->findData(QString::fromStdString(usualField(m_results.plan)))));
     for (const std::string& column : sweepResultColumns())
         add(column);
     add(clusterTimeColumn);
     add(epochsColumn);
     const SweepPlan& plan = m_results.plan;
-    m_result->setCurrentIndex(std::max(0,
-        m_result->findData(QString::fromStdString(
-            usualField(plan) == setupPath ? leadingTimeColumn(plan.base) : usualResult(plan)))));
+    const auto select = [](QComboBox* box, const std::string& column) {
+        box->setCurrentIndex(std::max(0, box->findData(QString::fromStdString(column))));
+    };
+    const std::string result
+        = usualField(plan) == setupPath ? leadingTimeColumn(plan.base) : usualResult(plan);
+    select(m_result, result);
+    select(m_against, usualAgainst(plan, result));
 }
 
 void SweepChartPage::draw() {
-    const std::string against = m_against->currentData().toString().toStdString();
-    m_chart->setFigure(
-        sweepChart(m_results, m_result->currentData().toString().toStdString(), against));
+    const std::string result = m_result->currentData().toString().toStdString(),
+                      against = m_against->currentData().toString().toStdString();
+    m_equations->setVisible(offersEquations(m_results.plan, result, against));
+    m_chart->setFigure(sweepChart(m_results, result, against, m_equations->isChecked()));
 }
 
 void SweepChartPage::addControl(QWidget* control) {

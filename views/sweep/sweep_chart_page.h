@@ -6,6 +6,7 @@
 #include <QFrame>
 
 class QBoxLayout;
+class QCheckBox;
 class QComboBox;
 
 namespace ringside {
@@ -29,6 +30,7 @@ private:
     SweepResults m_results;
     QComboBox* m_result;
     QComboBox* m_against;
+    QCheckBox* m_equations;
     QBoxLayout* m_controls;
     ChartPanel* m_chart;
 };

@@ -5,6 +5,7 @@
 #include "engine/words/catalog_words.h"
 #include "views/figure/figure_fit.h"
 #include "views/figure/figure_markers.h"
+#include "views/figure/line_style.h"
 #include "views/figure/log_axis.h"
 #include "views/sweep/sweep_results.h"
 #include "views/sweep/sweep_words.h"
@@ -66,7 +67,6 @@ FigureSeries meanCurve(
 
 Figure sweepLearningCurves(
     const SweepResults& results, const std::string& result, const std::string& against) {
-    constexpr qsizetype maxMarkers = 24;
     const bool overTime = against == clusterTimeColumn;
     const bool isLearned = result == "test_accuracy" || result.ends_with("_loss");
     Figure figure{
@@ -87,9 +87,7 @@ Figure sweepLearningCurves(
             continue;
         series.name = series.endLabel = seriesLabel(results.plan, mean.values);
         series.architecture = scenario->architecture.kind;
-        series.line = Qt::PenStyle(Qt::SolidLine + figure.series.size() % 5);
-        series.marker = series.points.size() > maxMarkers ? Marker::None
-                                                          : markerOf(scenario->architecture.kind);
+        series.marker = curveMarker(scenario->architecture.kind, series.points.size());
         figure.series.push_back(std::move(series));
         scenarios.push_back(scenario);
     }

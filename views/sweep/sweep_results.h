@@ -60,8 +60,11 @@ const std::vector<std::string>& sweepResultColumns();
 /// a series for each combination of the other fields (against a result: for each architecture, or
 /// value of the first field). Hue is the architecture, the filling of a marker the kind of run.
 /// Times of epochs have the model's curve. A field that is not numeric gets bars.
-Figure sweepChart(
-    const SweepResults& results, const std::string& result, const std::string& against);
+Figure sweepChart(const SweepResults& results, const std::string& result,
+    const std::string& against, bool withEquations = false);
+/// Whether `withEquations` adds the published equations to that chart. Each line then gets a panel,
+/// because in one plot they would hide each other.
+bool offersEquations(const SweepPlan& plan, const std::string& result, const std::string& against);
 /// With one of these for `against`, sweepChart() gives learning curves.
 inline constexpr const char *clusterTimeColumn = "cluster_time", *epochsColumn = "epochs_trained";
 Figure sweepLearningCurves(
@@ -76,6 +79,8 @@ MarkerFilling fillingOfKind(std::string_view kind);
 /// time of an epoch, or accuracy where workers are not varied.
 std::string usualField(const SweepPlan& plan);
 std::string usualResult(const SweepPlan& plan);
+/// usualField(), or the cluster time for the learning curves of a paper.
+std::string usualAgainst(const SweepPlan& plan, const std::string& result);
 /// Test accuracy against the time of an epoch; loss where there is no accuracy.
 Figure speedAccuracyFigure(const SweepResults& results);
 /// The finished runs, for a figure's file.

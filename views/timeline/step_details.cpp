@@ -48,6 +48,11 @@ bool hasOverlap(const std::vector<MessageEvent>& messages, const Lanes& lanes) {
     });
 }
 
+bool showsMessageLines(const TimelineLayout& layout, std::size_t steps) {
+    constexpr double minStepWidth = 60; // pixels
+    return double(steps) * minStepWidth <= std::max(layout.plot.width(), minStepWidth);
+}
+
 void addShownMessages(std::vector<MessageEvent>& shown, const std::vector<MessageEvent>& all,
     const TimelineLayout& layout) {
     std::ranges::copy_if(all, std::back_inserter(shown),

@@ -32,4 +32,7 @@ bool hasOverlap(const std::vector<MessageEvent>&, const Lanes&);
 void addShownMessages(
     std::vector<MessageEvent>& shown, const std::vector<MessageEvent>& all, const TimelineLayout&);
 
+/// Whether so many steps are wide enough to tell the lines of their messages apart.
+bool showsMessageLines(const TimelineLayout& layout, std::size_t steps);
+
 } // namespace ringside

@@ -346,10 +346,9 @@ std::vector<TimelineChange> TimelineView::changesOnScreen() const {
 
 /// Of rounds that are wide enough to tell their messages apart.
 void TimelineView::addStepDetails(TimelineScene& scene, const TimelineLayout& layout) const {
-    constexpr double roundWidth = 60; ///< pixels
     const std::size_t first = m_axis.roundAt(m_axis.timeAt(m_range.from)),
                       last = m_axis.roundAt(m_axis.timeAt(m_range.to));
-    if (double(last - first) * roundWidth > std::max(m_layout.plot.width(), roundWidth))
+    if (!showsMessageLines(m_layout, last - first))
         return;
     std::vector<bool> senders(std::size_t(m_lanes.nodes()));
     for (Rank node = 0; node < m_lanes.nodes(); ++node)

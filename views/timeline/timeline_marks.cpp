@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/timeline/message_lines.h"
+#include "views/timeline/step_details.h"
 #include "views/timeline/timeline_painter.h"
 
 #include <QFontMetricsF>
@@ -30,7 +31,13 @@ QLineF partWithin(const QLineF& line, const QRectF& plot) {
 /// Over the lanes, whose colours shine through.
 void TimelinePainter::paintMessages(QPainter& painter, const TimelineScene& scene) const {
     const auto place = [&](Time moment) { return x(scene, moment); };
-    const std::vector<MessageLine> lines = messageLines(scene.messages, m_layout, place);
+    const auto stepAt
+        = [&](double position) { return scene.axis.roundAt(scene.axis.timeAt(position)); };
+    const std::vector<MessageLine> lines = !scene.messages.empty()
+            && showsMessageLines(
+                m_layout, stepAt(scene.range.to - 1e-9) - stepAt(scene.range.from + 1e-9))
+        ? messageLines(scene.messages, m_layout, place)
+        : std::vector<MessageLine>();
     painter.save();
     painter.setClipRect(m_layout.plot);
     QColor ink = m_theme.text;

@@ -64,7 +64,7 @@ void TimelinePicture::paint(QPainter& painter, const QRectF& area, const Theme& 
     const QFont& font, AxisRange range, std::optional<Time> playhead) const {
     const std::size_t first = m_axis.roundAt(Time::fromSeconds(range.from + 1e-9)),
                       last = m_axis.roundAt(Time::fromSeconds(range.to - 1e-9));
-    constexpr double minStepWidth = 60; // in which messages can be told apart
+    constexpr double minStepWidth = 3; // in which sending during computation can be seen
     TimelineLayout layout = layoutTimeline(area + panelFrame, m_lanes.nodes());
     if (layout.nameColumns > 1) { // a picture has no margin for further columns of names
         constexpr double nameHeight = 12;

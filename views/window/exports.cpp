@@ -276,6 +276,7 @@ ExportForm* Exports::createChartForm(WritingBox& box) {
     style.title.clear(); // these belong to one figure
     style.caption.clear();
     style.names.clear();
+    style.curves.clear();
     style.logY = false;
     style.titled = style.millimetres == sizeFromText(QStringLiteral("slide"));
     style.stamped = false;

@@ -11,6 +11,7 @@
 #include "views/charts/what_if_figure.h"
 #include "views/figure/figure_export.h"
 #include "views/figure/figure_fit.h"
+#include "views/figure/line_style.h"
 #include "views/portable/moment/run_store.h"
 #include "views/session/measurements.h"
 #include "views/sweep/sweep_results.h"
@@ -18,6 +19,8 @@
 #include <QElapsedTimer>
 #include <QTemporaryDir>
 #include <QTest>
+
+#include <set>
 
 using namespace ringside;
 
@@ -172,6 +175,27 @@ private slots:
             QVERIFY2(different < 0.005, qPrintable(name + ": " + QString::number(different)));
         }
         reportTiming("figure-preview", double(longest));
+    }
+
+    void printedCurvesDifferWithoutColour() {
+        int checked = 0;
+        for (const auto& [name, figure] : m_figures) {
+            std::set<std::vector<double>> looks;
+            for (const FigureSeries& series : figure.series)
+                if (series.architecture && series.line == Qt::SolidLine && series.width > 1
+                    && !series.endLabel.isEmpty()) {
+                    const QList<qreal> dashes = dashPattern(figure, series, true);
+                    QVERIFY2(looks.emplace(dashes.begin(), dashes.end()).second, qPrintable(name));
+                }
+            checked += name.startsWith("what-if") && looks.size() > 2;
+        }
+        QCOMPARE(checked, 3);
+    }
+
+    void onlySpreadsheetsGetAByteOrderMark() {
+        const FigureTable table{{"series"}, {{QString("100 µs")}}};
+        QCOMPARE(tableText(table, CsvReader::Spreadsheet), "\xEF\xBB\xBF" + tableText(table));
+        QVERIFY(tableText({{"series"}, {}}, CsvReader::Spreadsheet).startsWith('"'));
     }
 
     void categoriesGetBarsFromZero() {
