@@ -3,12 +3,14 @@
 """Regenerates the pictures in resources/screenshots from a build. Needs Xvfb, ffmpeg, NumPy and the target gui_driver.
 The tutorial's pictures also need PyTorch (packaging/install_pytorch.sh) and Chromium (packaging/test_playground.sh).
 
-Each picture has a function of the same name below, which writes it to the path that it is given.
+A picture that a command of the manual writes is drawn by the commands of that page. Each other picture has a function
+of the same name below, which writes it to the path that it is given.
 """
 import argparse
 import json
 import math
 import os
+import re
 import shlex
 import shutil
 import subprocess
@@ -16,11 +18,14 @@ import sys
 import tempfile
 import time
 from collections.abc import Callable, Iterator
+from concurrent.futures import ThreadPoolExecutor
 from contextlib import AbstractContextManager, contextmanager
 from dataclasses import dataclass
+from functools import partial
 from pathlib import Path
 
 from gui_driver import Gui, open_gui, program_environment, virtual_display
+from manual_commands import commands_of
 
 ROOT = Path(__file__).resolve().parents[2]
 PYTORCH = Path.home() / ".cache/ringside/pytorch/bin/python3"
@@ -31,10 +36,12 @@ FIGURE = "--size 160x90mm --dpi 150 --plain"
 
 @dataclass
 class Workspace:
-    """The programs, a display and a temporary directory."""
+    """The programs, a display and temporary directories."""
     build: Path
     display: str
     folder: Path
+    shared: Path
+    """Outlasts the picture, for results that several pictures show."""
 
     def cli(self, arguments: str, *paths: Path) -> str:
         programs = self.build / "bin"
@@ -88,14 +95,50 @@ def pause_at(gui: Gui, steps: int, hops: int, finished: str = "finished in") -> 
             time.sleep(0.1)
 
 
-def ring_and_eager(space: Workspace, path: Path) -> None:
-    for kind in ("ring", "eager-solo"):
-        space.cli(f"run first-run --architecture {kind} --set training.epochs=1 {STRAGGLER} --record {kind}.ringside")
-    for fps in (20, 12, 8):  # the smoothest that is small enough
-        space.cli(f"export ring.ringside eager-solo.ringside --what animation --rounds 1..2 --speed 1.25 "
-                  f"--size 1200x440px --fps {fps} --to", path)
+def run_tab(space: Workspace, path: Path) -> None:
+    """Records the screen while the ring waits for a straggler, and then while eager-SGD does not."""
+    video = space.folder / "screen.mkv"
+    with virtual_display("1280x720") as display, open_gui(space.build / "bin", space.build, display) as gui:
+        gui.do("choose", "Workers", "8")
+        gui.do("choose", "Stragglers", "one straggler × 4")
+        gui.do("click", "Run")
+        gui.do("action", "Present")
+        time.sleep(3)
+        with ThreadPoolExecutor() as pool:
+            recording = pool.submit(run_ffmpeg, "-f", "x11grab", "-draw_mouse", "0", "-framerate", "12", "-video_size",
+                                    "1280x720", "-i", display, "-t", "16", "-c:v", "rawvideo", "-pix_fmt", "bgr0",
+                                    "-allow_raw_vfw", "1", video)
+            time.sleep(7)
+            gui.do("choose", "Architecture", "Eager, solo")
+            recording.result()
+    for fps in (12, 8, 6):  # the smoothest that is small enough
+        run_ffmpeg("-i", video, "-vf", f"fps={fps},split[a][b];[a]palettegen=max_colors=96[p];"
+                   "[b][p]paletteuse=dither=none:diff_mode=rectangle", path)
         if path.stat().st_size <= MAX_BYTES[".gif"]:
             return
+
+
+def from_page(page: Path, space: Workspace, path: Path) -> None:
+    """Runs the page's commands, up to its last picture, once for all of its pictures."""
+    folder, programs = space.shared / page.stem, space.build / "bin"
+    if not folder.exists():
+        folder.mkdir()
+        commands = [command.text for command in commands_of(page.read_text())]
+        last = max(index for index, text in enumerate(commands) if text.endswith(".png"))
+        environment = program_environment(programs, folder) | {"PATH": f"{programs}:{os.environ['PATH']}"}
+        done = subprocess.run(["sh", "-ec", "\n".join(commands[:last + 1])], cwd=folder, env=environment, text=True,
+                              capture_output=True, stdin=subprocess.DEVNULL, check=False)
+        if done.returncode != 0:
+            raise RuntimeError(done.stderr[-1000:])
+    if not (folder / path.name).exists():
+        raise RuntimeError(f"The commands of {page.name} have failed.")
+    shutil.copyfile(folder / path.name, path)
+
+
+def page_pictures() -> dict[str, Callable[[Workspace, Path], None]]:
+    """The pictures that a page both shows and writes."""
+    return {name: partial(from_page, page) for page in sorted((ROOT / "resources/docs").rglob("*.md"))
+            for name in re.findall(r"--to (\S+\.png)", page.read_text()) if f"screenshots/{name}" in page.read_text()}
 
 
 def replay_frame(space: Workspace, kind: str, step: int, share: float, size: str, path: Path) -> None:
@@ -166,9 +209,9 @@ def class_eager(space: Workspace, path: Path) -> None:
                ("Architecture", "Eager, solo"))
 
 
-def solo_with_price(space: Workspace, path: Path, training: str, stragglers: str) -> None:
+def class_price(space: Workspace, path: Path) -> None:
     with space.projector() as gui:
-        for control, choice in (("Workers", "8"), ("Training", training), ("Stragglers", stragglers),
+        for control, choice in (("Workers", "8"), ("Training", "momentum"), ("Stragglers", "video-like"),
                                 ("Architecture", "Eager, solo")):
             gui.do("choose", control, choice)
         gui.do("click", "Run")
@@ -177,14 +220,6 @@ def solo_with_price(space: Workspace, path: Path, training: str, stragglers: str
         gui.do("action", "Present")
         gui.do("tab", "Accuracy")
         grab(gui, path)
-
-
-def class_sooner(space: Workspace, path: Path) -> None:
-    solo_with_price(space, path, "plain SGD", "one straggler × 4")
-
-
-def class_price(space: Workspace, path: Path) -> None:
-    solo_with_price(space, path, "momentum", "video-like")
 
 
 def why(space: Workspace, path: Path) -> None:
@@ -347,43 +382,31 @@ def playground(space: Workspace, path: Path) -> None:
                    env=os.environ | {"RINGSIDE_PLAYGROUND": str(page)})
 
 
-def schedules(space: Workspace, path: Path) -> None:
-    names = ("gpipe", "1f1b", "interleaved", "zb-h1")
-    for name in names:
-        space.cli(f"simulate pipeline --set schedule={name} --set microbatches=4 --set steps=2 "
-                  f"--set bandwidth=100Gbit/s --set latency=1us --record {name}.ringside")
-    files = " ".join(f"{name}.ringside" for name in names)
-    space.cli(f"export {files} --what chart:schedule --size 160x120mm --dpi 150 --plain --to", path)
-
-
 def memory(space: Workspace, path: Path) -> None:
     for stage in (1, 2, 3):
         space.cli(f"simulate zero-adam --set architecture.zero_stage={stage} --set steps=2 --record {stage}.ringside")
     space.cli(f"export 1.ringside 2.ringside 3.ringside --what chart:memory {FIGURE} --to", path)
 
 
-def timeline(space: Workspace, path: Path) -> None:
-    space.cli(f"simulate first-run --set steps=8 {STRAGGLER} --record run.ringside")
-    space.cli("export run.ringside --what chart:timeline --rounds 2..4 --size 160mm --dpi 150 --to", path)
-
-
-def epoch_time(space: Workspace, path: Path) -> None:
-    space.cli("sweep first-run --simulate --set training.epochs=1 --vary architecture.kind=ps,p2p,ring "
-              "--vary cluster.workers=1,2,3,4,5,6,7 --out sweep")
-    space.cli(f"export sweep --what chart:study {FIGURE} --to", path)
-
-
-def built_in_sweep(space: Workspace, name: str, path: Path) -> None:
-    space.cli(f"sweep {name} --out sweep")
-    space.cli(f"export sweep --what chart:study {FIGURE} --to", path)
-
-
-def paper_models(space: Workspace, path: Path) -> None:
-    built_in_sweep(space, "paper-models", path)
+def built_in_sweep(space: Workspace, name: str, path: Path, options: str = FIGURE) -> None:
+    folder = space.shared / name
+    if not folder.exists():
+        summary = space.cli(f"sweep {name} --out", folder)
+        if name.endswith("-measured"):  # the manual quotes these times
+            print(summary)
+    space.cli(f"export {shlex.quote(str(folder))} --what chart:study {options} --to", path)
 
 
 def paper_models_measured(space: Workspace, path: Path) -> None:
-    built_in_sweep(space, "paper-models-measured", path)
+    built_in_sweep(space, "paper-models-measured", path, f"--equation {FIGURE}")
+
+
+def paper_measured_epoch_time(space: Workspace, path: Path) -> None:
+    built_in_sweep(space, "paper-models-measured", path, "--result whole_epoch_s --size 85mm --dpi 150")
+
+
+def paper_measured_throughput(space: Workspace, path: Path) -> None:
+    built_in_sweep(space, "paper-models-measured", path, "--result throughput --size 85mm --dpi 150")
 
 
 def paper_eager_measured(space: Workspace, path: Path) -> None:
@@ -466,14 +489,14 @@ def tutorial_straggler(space: Workspace, path: Path) -> None:
     grab_page(space, "slow.ringside", 65, path)
 
 
-PICTURES: dict[str, Callable[[Workspace, Path], None]] = {"ring-and-eager.gif": ring_and_eager} | {
+PICTURES: dict[str, Callable[[Workspace, Path], None]] = page_pictures() | {"run-tab.gif": run_tab} | {
     make.__name__.replace("_", "-") + ".png": make
     for make in (window, eager_sgd, faults, setup_bar, side_by_side, seeds, library, lessons, what_if, scaling,
-                 layouts, transformer, python, table_preview, schedules, memory, epoch_time, paper_models, paper_batch,
-                 paper_send_order, paper_eager, paper_baselines, paper_accuracy, paper_drift, paper_federated,
-                 paper_models_measured, paper_eager_measured, animation_ring, animation_families, playground,
-                 timeline, torchrun, tutorial_one_bucket, tutorial_overlap, tutorial_straggler, class_server,
-                 class_straggler, class_eager, class_sooner, class_price, tried, why, measured)}
+                 layouts, transformer, python, table_preview, memory, paper_batch, paper_send_order, paper_eager,
+                 paper_baselines, paper_accuracy, paper_drift, paper_federated, paper_models_measured,
+                 paper_measured_epoch_time, paper_measured_throughput, paper_eager_measured, animation_ring,
+                 animation_families, playground, torchrun, tutorial_one_bucket, tutorial_overlap, tutorial_straggler,
+                 class_server, class_straggler, class_eager, class_price, tried, why, measured)}
 
 
 def reduce_colours(source: Path, target: Path) -> None:
@@ -483,10 +506,10 @@ def reduce_colours(source: Path, target: Path) -> None:
                "-compression_level", "9", target)
 
 
-def regenerate(name: str, build: Path, display: str, out: Path) -> None:
+def regenerate(name: str, build: Path, display: str, shared: Path, out: Path) -> None:
     with tempfile.TemporaryDirectory() as folder:
         picture = Path(folder) / name
-        PICTURES[name](Workspace(build, display, Path(folder)), picture)
+        PICTURES[name](Workspace(build, display, Path(folder), shared), picture)
         if picture.suffix == ".png":
             reduce_colours(picture, picture := picture.with_stem("reduced"))
         if (size := picture.stat().st_size) > MAX_BYTES[picture.suffix]:
@@ -503,11 +526,11 @@ def main() -> int:
     if PYTORCH.exists():
         os.environ.setdefault("RINGSIDE_PYTHON", str(PYTORCH))
     failed = 0
-    with virtual_display() as display:
+    with virtual_display() as display, tempfile.TemporaryDirectory() as shared:
         for name in arguments.only:
             start = time.monotonic()
             try:
-                regenerate(name, arguments.build.resolve(), display, arguments.out)
+                regenerate(name, arguments.build.resolve(), display, Path(shared), arguments.out)
                 size = (arguments.out / name).stat().st_size
                 print(f"{name}: {size / 1000:.0f} kB in {time.monotonic() - start:.0f} s", flush=True)
             except RuntimeError as error:

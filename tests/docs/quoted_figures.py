@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The figures that the manual quotes from deterministic commands, and where each comes from.
 
-Each function yields passages of one page: the text with {} for each figure, and then the program's values.
+Each function yields passages of its pages: the text with {} for each figure, and then the program's values.
 A figure must equal its value, rounded to the digits that the page gives.
 """
 import re
@@ -11,10 +11,10 @@ NUMBER = r"([−+-]?\d(?:[\d,]*\d)?(?:\.\d+)?)"
 QUOTES, SLOW_QUOTES = [], []
 
 
-def quotes(page, slow=False):
+def quotes(*pages, slow=False):
     """Slow ones need minutes of sweeps, so only the full tier compares them."""
     def register(function):
-        (SLOW_QUOTES if slow else QUOTES).append((page, function))
+        (SLOW_QUOTES if slow else QUOTES).append((pages, function))
         return function
     return register
 
@@ -66,11 +66,6 @@ class Sweep:
 def class_tutorial(manual):
     printed = manual.printed("guide/class-tutorial.md")
     times = [float(time) for time in re.findall(r"samples/s, (\S+) m?s per epoch", printed)]
-    yield "workers=4 # {} s per epoch", times[0]
-    yield "ps --set workers=8 # {} s per epoch", times[1]
-    yield "first-run --set workers=8 # {} ms per epoch", times[2]
-    yield "]' # {} s per epoch", times[3]
-    yield "]' # {} ms per epoch", times[4]
     price = manual.sweep_of("guide/class-tutorial.md", "price")
     for text, kind in (("Solo's epochs are {} times", "eager-solo"), ("Its epochs are {} times", "eager-majority")):
         yield text, price("whole_epoch_s", "ring") / price("whole_epoch_s", kind)
@@ -94,18 +89,6 @@ def architectures(manual):
     yield "costs {} s of its {} s per step", *read("Communication costs {} s of {} s per step", printed)
 
 
-@quotes("guide/model.md")
-def model(manual):
-    line = "{} steps x ({} ms compute + {} hops x ({} kB / {} Mbit/s + {} us)) = {} s"
-    yield line, *read(line, manual.printed("guide/model.md"))
-
-
-@quotes("guide/verdict.md")
-def verdict(manual):
-    line = "Communication costs {} ms of {} s per epoch. The straggler costs {} ms."
-    yield line, *read(line, manual.printed("guide/verdict.md"))
-
-
 @quotes("guide/what-if.md")
 def what_if(manual):
     rows = re.findall(r"allreduce +64 +(\S+) ms +\S+ +(\S+) %", manual.printed("guide/what-if.md"))
@@ -114,7 +97,7 @@ def what_if(manual):
     yield "Scaling efficiency is {} % and {} %", *efficiencies
 
 
-@quotes("guide/transformers.md")
+@quotes("guide/transformers.md", "reference/parallelism.md")
 def transformers(manual):
     printed = manual.printed("guide/transformers.md")
     yield ("ZeRO-{} on {} replicas is fastest, with {} to {} GiB per GPU and about {} s per step",
@@ -190,9 +173,9 @@ def readme(manual):
     yield "is {} times as fast as ring", samples("cluster_s", "ring", 2) / samples("cluster_s", "eager-solo", 2)
 
 
-@quotes("guide/papers.md")
+@quotes("guide/papers.md", "reference/paper-claims.md")
 def first_paper(manual):
-    printed = manual.printed("guide/papers.md")
+    printed = manual.printed("reference/paper-claims.md")
     for row, name in {"1 server": "1 PS", "2 servers": "2 PS", "4 servers": "4 PS", "P2P": "P2P",
                       "P2P sharded": "P2P sharded", "Ring": "Ring"}.items():
         simulated, _, published = read(f" {name} 7 {{}} {{}} {{}} ", printed)
@@ -217,14 +200,14 @@ def first_paper(manual):
     order = manual.sweep("paper-send-order")
     yield ("Sending the smallest layer first saves the ring {} % and the server {} %",
            *(order.saving((kind, "in_order"), (kind, "smallest_first")) for kind in ("ring", "ps")))
-    order = manual.sweep_of("guide/papers.md", "reversed")
+    order = manual.sweep_of("reference/paper-claims.md", "reversed")
     yield ("saves the ring only {} %, and first layers first still {} %. "
            "At the server, first layers first then costs {} %",
            *(order.saving(("ring", "in_order"), ("ring", first)) for first in ("smallest_first", "first_layers_first")),
            -order.saving(("ps", "in_order"), ("ps", "first_layers_first")))
 
 
-@quotes("guide/papers.md")
+@quotes("guide/papers.md", "reference/paper-claims.md")
 def eager_scenarios(manual):
     kinds = "--simulate --vary architecture.kind=ring,eager-majority,eager-solo"
     skew, light = (manual.sweep(name, kinds) for name in ("rotated-skew", "light-imbalance"))
@@ -233,9 +216,9 @@ def eager_scenarios(manual):
     yield "`light-imbalance` | {} with 8 workers", light.ratio("step_s", ["ring"], ["eager-solo"])
 
 
-@quotes("guide/papers.md", slow=True)
+@quotes("guide/papers.md", "reference/paper-claims.md", slow=True)
 def equal_gradients(manual):
-    options = re.search(r"gradients \(`(--set .*?)`\)", manual.text("guide/papers.md"))[1]
+    options = re.search(r"gradients \(`(--set .*?)`\)", manual.text("reference/paper-claims.md"))[1]
     gradients = []
     for row, treatment in ("Test loss at equal gradients", "rejoin"), ("The same with `catchup`", "catchup"):
         sweep = manual.sweep("paper-rounds", f"{options} --set late_worker={treatment}")
@@ -244,7 +227,7 @@ def equal_gradients(manual):
     yield "after {} to {} gradients", min(gradients), max(gradients)
 
 
-@quotes("guide/papers.md", slow=True)
+@quotes("guide/papers.md", "reference/paper-claims.md", slow=True)
 def accuracy(manual):
     for passage, rate in ("to {} % accuracy in two epochs", 1), ("reaches only {} % in that time", 0.0014):
         run = manual.json(f"simulate paper-a --train --set lr={rate}")
@@ -262,7 +245,7 @@ def accuracy(manual):
     yield "never applies {} % of its gradients", 100 * sweep("never_applied_share", *points[1])
 
 
-@quotes("guide/papers.md", slow=True)
+@quotes("guide/papers.md", "reference/paper-claims.md", slow=True)
 def second_paper(manual):
     eager, delays = manual.sweep("paper-eager"), (0.2, 0.3, 0.4)
     for kind in "Solo", "Majority":

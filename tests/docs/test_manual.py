@@ -18,7 +18,9 @@ import quoted_figures
 
 ROOT = Path(__file__).resolve().parents[2]
 sys.path.insert(0, str(ROOT / "tests/system"))
+sys.path.insert(0, str(ROOT / "packaging/docs"))
 from ddp_traces import Job  # noqa: E402
+from manual_commands import Command, commands_of  # noqa: E402
 from pytorch_support import TORCH_PYTHON, needs_pytorch  # noqa: E402
 from test_import import OSU, nccl  # noqa: E402
 from tiers import IS_FULL, full_tier_only  # noqa: E402
@@ -27,17 +29,22 @@ DOCS = ROOT / "resources/docs"
 PAGES = sorted(DOCS.rglob("*.md"))
 TOP = [ROOT / "README.md", ROOT / "ARCHITECTURE.md"]
 PYTHON_API = DOCS / "reference/python-api.md"
-NEEDS_PYTORCH = re.compile(r"^ringside-cli (torchrun|check homework\.py)", re.M)
+NEEDS_PYTORCH = re.compile(r"^ringside-cli (torchrun|check homework\.py)")
 BIN = os.environ["RINGSIDE_BIN"]
 # Only the full tier runs these commands.
 SLOW_COMMANDS = re.compile(r"^ringside-cli (sweep eager-accuracy|lesson page|lesson check \S+ --processes"
-                           r"|(run|explain) measured).*\n", re.M)
-VIDEO_EXPORT = re.compile(r"^ringside-cli export .* --to \S+\.(?:mp4|gif)\n", re.M)
+                           r"|(run|explain) measured|sweep paper-accuracy-curves|export accuracy )")
+VIDEO_EXPORT = re.compile(r"^ringside-cli export .* --to \S+\.(?:mp4|gif)$")
 
 
 def scripts():
-    """The `sh` blocks of each page."""
-    return {page: "".join(re.findall(r"^```sh\n(.*?)^```", page.read_text(), re.S | re.M)) for page in PAGES + TOP}
+    """The commands of each page: those before the first that needs PyTorch, and the rest."""
+    parts = {}
+    for page in PAGES + TOP:
+        commands = commands_of(page.read_text())
+        first = next((i for i, command in enumerate(commands) if NEEDS_PYTORCH.match(command.text)), len(commands))
+        parts[page] = commands[:first], commands[first:]
+    return parts
 
 
 def links(page):
@@ -74,13 +81,27 @@ def write_examples(folder):
         archive.writestr("ada_1_6_a.answers", answers)
 
 
-def shell(script, folder):
+def execute(script, folder):
     environment = {**os.environ, "PATH": f"{BIN}:{os.environ['PATH']}", "XDG_CACHE_HOME": str(folder)}
     environment |= {"RINGSIDE_PYTHON": TORCH_PYTHON} if TORCH_PYTHON else {}
-    done = subprocess.run(["sh", "-exc", script], cwd=folder, env=environment, capture_output=True, text=True,
+    done = subprocess.run(["sh", "-ec", script], cwd=folder, env=environment, capture_output=True, text=True,
                           stdin=subprocess.DEVNULL)
     if done.returncode:
-        raise AssertionError(done.stderr[-1500:])
+        raise AssertionError(f"{script}\n{done.stderr[-1500:]}")
+    return done
+
+
+def shell(script, folder):
+    return execute(script, folder).stdout
+
+
+def check(command, folder):
+    """Runs a command of the manual, and compares its output with what the manual shows."""
+    # The sandbox is optional, and has tests of its own.
+    done = execute(command.text.replace(" --require-sandbox", "").replace(" /autograder/", " autograder/"), folder)
+    printed = f"{done.stdout}\n{done.stderr}"
+    if command.missing_lines(printed) or (command.shown == () and done.stdout.strip()):
+        raise AssertionError(f"{command.text}\nshows {command.shown}, but prints:\n{printed}")
     return done.stdout
 
 
@@ -90,8 +111,8 @@ class Outputs:
     def __init__(self, root):
         self.root = root
 
-    def text(self, page):
-        return (DOCS / page).read_text()
+    def text(self, *pages):
+        return "".join((DOCS / page).read_text() for page in pages)
 
     @cache
     def folder(self, page):
@@ -101,13 +122,11 @@ class Outputs:
 
     @cache
     def printed(self, page):
-        # The sandbox is optional, and has tests of its own.
-        script = VIDEO_EXPORT.sub("", scripts()[(DOCS / page).resolve()]).replace(" --require-sandbox", "")
-        if not IS_FULL:
-            script = SLOW_COMMANDS.sub("", script)
-            if page == "guide/class-tutorial.md":  # its quoted times do not depend on the weights
-                script = script.replace(" --train", "")
-        return shell(NEEDS_PYTORCH.split(script.replace(" /autograder/", " autograder/"))[0], self.folder(page))
+        commands = [command for command in scripts()[(DOCS / page).resolve()][0]
+                    if not VIDEO_EXPORT.match(command.text) and (IS_FULL or not SLOW_COMMANDS.match(command.text))]
+        if not IS_FULL and page == "guide/class-tutorial.md":  # its quoted times do not depend on the weights
+            commands = [Command(command.text.replace(" --train", ""), command.shown) for command in commands]
+        return "".join(check(command, self.folder(page)) for command in commands)
 
     def cli(self, arguments, page=None):
         return shell(f"ringside-cli {arguments}", self.folder(page))
@@ -174,12 +193,48 @@ class Manual(unittest.TestCase):
         self.assertEqual([name for name in header.strip().split(",") if f"`{name}`" not in text], ["training.epochs"])
 
     def test_commands_of_the_guides_succeed(self):
-        self.assertGreater(sum(map(bool, scripts().values())), 5)
+        self.assertGreater(sum(bool(commands) for commands, _ in scripts().values()), 5)
         for page in scripts():
             with self.subTest(page.name):
                 self.outputs.printed(os.path.relpath(page, DOCS))
 
-    def test_the_matplotlib_examples_draw_their_figures(self):
+    def test_the_first_example_of_a_guide_shows_its_output(self):
+        for page in DOCS.glob("guide/*.md"):
+            if page.name != "measured.md":  # its first example needs shaped links
+                self.assertTrue(all(first.shown is not None for first in commands_of(page.read_text())[:1]), page)
+
+    def test_wrong_or_omitted_output_is_reported(self):
+        folder = self.outputs.folder(None)
+        check(Command("echo took  1.5 s", ("took ... s",)), folder)
+        for shown in ("took 1.4 s",), ("took",), ():
+            self.assertRaises(AssertionError, check, Command("echo took 1.5 s", shown), folder)
+
+    def test_the_gallery_has_every_chart_above_its_command(self):
+        charts = set(re.findall(r"chart:([a-z-]+)", self.outputs.cli("export --help")))
+        pairs = re.findall(r"(?s)screenshots/chart-([a-z-]+)\.png\).*?--what chart:(\S+) [^\n]*--to chart-\1\.png",
+                           self.outputs.text("guide/figures.md"))
+        self.assertEqual(sorted(pairs), sorted((chart, chart) for chart in charts))
+
+    def test_moved_pages_and_sections_exist(self):
+        for link in json.loads((DOCS / "moved.json").read_text()).values():
+            page, _, anchor = link.partition("#")
+            self.assertIn(anchor, anchors(DOCS / page) | {""}, link)
+
+    def test_the_examples_in_the_help_succeed(self):
+        """Except those that wait for other machines, calibrate or need PyTorch."""
+        def examples(path=""):
+            text = self.outputs.cli(f"{path} --help")
+            children = re.findall(r"(?m)^  ([a-z]+) ", text.partition("Subcommands:")[2])
+            yield from () if children else re.findall(r"(?m)^Example: (.*)", text)
+            for child in children:
+                yield from examples(f"{path} {child}")
+
+        commands = [command for command in examples() if not re.search(" (join|gather|calibrate|torchrun) ", command)]
+        self.assertGreater(len(commands), 25)
+        self.shell("\n".join(["ringside-cli simulate first-run --python ring.py --set steps=1 --record python.ringside",
+                              *commands]))
+
+    def test_the_matplotlib_example_draws_its_figure(self):
         python = next((one for one in (sys.executable, "/usr/bin/python3") if shutil.which(one)
                        and not subprocess.run([one, "-c", "import matplotlib"], capture_output=True).returncode), None)
         if not python and not os.environ.get("RINGSIDE_REQUIRE_TOOLS"):
@@ -187,14 +242,12 @@ class Manual(unittest.TestCase):
         code = "".join(re.findall(r"(?ms)^```python\n(.*?)^```", self.outputs.text("guide/figures.md")))
         code += """
 assert ringside.sweep("first-run", {"latency": "1ms,2ms"}, steps=2, out="kept").rows == ringside.sweep("kept").rows
-assert len(set(times.argmin(axis=0).flat)) > 1 and runs["workers"] == [1, 2, 4, 8]
 """
         folder = self.outputs.folder("guide/figures.md")
         (folder / "plots.py").write_text(code)
         shell(f"MPLBACKEND=pdf PYTHONPATH={ROOT}/resources/python/package RINGSIDE_CLI={BIN}/ringside-cli "
               f"{python} -B plots.py", folder)
-        for name in ("cdf", "winner", "panels"):
-            self.assertNotIn(b"/Type3", (folder / f"{name}.pdf").read_bytes())
+        self.assertNotIn(b"/Type3", (folder / "cdf.pdf").read_bytes())
 
     def test_each_course_topic_has_a_command_that_succeeds(self):
         text = self.outputs.text("guide/lecturers.md")
@@ -207,20 +260,21 @@ assert len(set(times.argmin(axis=0).flat)) > 1 and runs["workers"] == [1, 2, 4, 
     @needs_pytorch
     @full_tier_only
     def test_pytorch_commands_of_the_guides_succeed(self):
-        for page, script in scripts().items():
-            if found := NEEDS_PYTORCH.search(script):
-                with self.subTest(page.name):
-                    self.shell(script[found.start():])
+        for page, (_, commands) in scripts().items():
+            with self.subTest(page.name), tempfile.TemporaryDirectory() as folder:
+                write_examples(folder)
+                for command in commands:
+                    check(command, folder)
 
     def test_quoted_figures_are_current(self):
         count = 0
-        for page, passages in quoted_figures.QUOTES + (quoted_figures.SLOW_QUOTES if IS_FULL else []):
+        for pages, passages in quoted_figures.QUOTES + (quoted_figures.SLOW_QUOTES if IS_FULL else []):
             with self.subTest(passages.__name__):
                 wrong = []
                 for passage, *values in passages(self.outputs):
-                    wrong += quoted_figures.mismatches(self.outputs.text(page), passage, *values)
+                    wrong += quoted_figures.mismatches(self.outputs.text(*pages), passage, *values)
                     count += len(values)
-                self.assertFalse(wrong, page)
+                self.assertFalse(wrong, pages)
         print(f"Compared {count} figures.")
 
     def test_a_wrong_or_missing_figure_is_reported(self):
@@ -236,12 +290,12 @@ assert len(set(times.argmin(axis=0).flat)) > 1 and runs["workers"] == [1, 2, 4, 
 
     @unittest.skipUnless(shutil.which("ffmpeg"), "needs ffmpeg")
     def test_video_commands_of_the_guides_succeed(self):
-        videos = [(os.path.relpath(page, DOCS), command)
-                  for page, script in scripts().items() for command in VIDEO_EXPORT.findall(script)]
+        videos = [(os.path.relpath(page, DOCS), command.text) for page, (commands, _) in scripts().items()
+                  for command in commands if VIDEO_EXPORT.match(command.text)]
         self.assertTrue(videos)
         for page, command in videos:
             self.outputs.printed(page)  # writes the run files
-            shell(command if IS_FULL else command.strip() + " --fps 1", self.outputs.folder(page))
+            shell(command if IS_FULL else command + " --fps 1", self.outputs.folder(page))
 
 
 if __name__ == "__main__":

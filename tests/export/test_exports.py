@@ -3,7 +3,6 @@
 """Checks what $RINGSIDE_CLI writes: exported models, and that no data is lost, mixed or leaked."""
 import contextlib
 import csv
-import importlib.util
 import json
 import math
 import os
@@ -19,7 +18,6 @@ import tempfile
 import time
 import unittest
 from pathlib import Path
-from types import SimpleNamespace
 from typing import Any
 from unittest import mock
 
@@ -166,22 +164,6 @@ class ExportTest(unittest.TestCase):
         os.remove("t.csv")
         del metadata["test_lines"]
         self.assertEqual(self.export(), (tensors, metadata))
-
-    @unittest.skipUnless(importlib.util.find_spec("pandas"), "needs pandas")
-    def test_the_pandas_example_gives_the_same_inputs(self) -> None:
-        rows = (f"{('None', 'Low', 'High', 'NA')[row % 4]},{row * 37 % 61 - 9}.5 kg,{row % 7 or 'None'}"
-                f"{'.5' * (row % 7 > 0)},{row % 3}\n" for row in range(150))
-        Path("t.csv").write_text("dose,mass,height,label\n" + "".join(rows))
-        Path("table.csv").symlink_to("t.csv")
-        self.record()
-        metadata = self.export()[1]
-        page = (Path(__file__).parents[2] / "resources/docs/guide/weights.md").read_text()
-        torch = SimpleNamespace(tensor=lambda values: SimpleNamespace(float=values.tolist))
-        names: dict[str, Any] = {"json": json, "meta": metadata, "torch": torch, "model": list}
-        exec(page[page.index("import pandas"):].partition("```")[0], names)
-        inputs = [value for line in json.loads(metadata["test_lines"]) for value in names["predictions"][line - 2]]
-        for actual, expected in zip(inputs, self.export("test-data")[0]["inputs"], strict=True):
-            self.assertAlmostEqual(actual, expected, 5)
 
     def test_missing_or_damaged_weights(self) -> None:
         command = "export r.ringside --what weights --to m.safetensors"

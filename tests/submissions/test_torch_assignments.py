@@ -226,7 +226,7 @@ class TorchTest(InScratchFolder):
         self.assertIn("It mentions sys.modules", done.stderr)
 
     def test_the_manuals_example_and_an_error_in_its_cases(self):
-        manual = (RESOURCES / "docs/guide/writing-assignments.md").read_text()
+        manual = (RESOURCES / "docs/reference/authoring.md").read_text().partition("## An example assignment")[2]
         criteria, cases = (re.search(f"```{kind}\n(.*?)```", manual, re.DOTALL)[1] for kind in ("json", "python"))
         mean = "import torch.distributed as dist\ndef mean(x):\n    dist.all_reduce(x)\n    return x / 2\n"
         for name, text in {"assignment.json": criteria, "cases.py": cases, "HANDOUT.md": "", "mean.py": mean}.items():
