@@ -2276,8 +2276,8 @@
 <context>
     <name>CurveFilter</name>
     <message>
-        <source>%1 of %2 curves are shown</source>
-        <translation>%1 von %2 Kurven werden gezeigt</translation>
+        <source>curves shown: %1 of %2</source>
+        <translation>gezeigte Kurven: %1 von %2</translation>
     </message>
 </context>
 <context>
@@ -13531,6 +13531,14 @@
         <source>seeds %1 to %2</source>
         <translation>Seeds %1 bis %2</translation>
     </message>
+    <message>
+        <source>%1 has links of %2 with %3, but of %4 with %5.</source>
+        <translation>%1: Verbindungen mit %2 (%3), aber mit %4 (%5).</translation>
+    </message>
+    <message>
+        <source>The scenario&apos;s buckets are merged up to the bucket size, but never split, so small sizes can give equal results.</source>
+        <translation>Die Buckets des Szenarios werden bis zur Bucket-Größe zusammengefasst, aber nie geteilt. Kleine Größen können daher gleiche Ergebnisse liefern.</translation>
+    </message>
 </context>
 <context>
     <name>SweepLearning</name>
@@ -13918,6 +13926,10 @@
     <message>
         <source>How fast does the loss fall? (arXiv 1908.04207, Figure 10)</source>
         <translation>Wie schnell sinkt der Verlust? (arXiv 1908.04207, Abbildung 10)</translation>
+    </message>
+    <message>
+        <source>Idle share</source>
+        <translation>Leerlaufanteil</translation>
     </message>
 </context>
 <context>

@@ -14,6 +14,7 @@
 #include "engine/sweep/sweep_figure.h"
 #include "views/charts/panel_figures.h"
 #include "views/charts/run_selection.h"
+#include "views/figure/curve_filter.h"
 #include "views/figure/figure_caption.h"
 #include "views/figure/figure_export.h"
 #include "views/portable/moment/contribution_rows.h"
@@ -24,6 +25,7 @@
 #include <QFileInfo>
 
 #include <algorithm>
+#include <utility>
 
 namespace ringside {
 
@@ -157,6 +159,21 @@ void writeFigure(FigureRecipe recipe, const std::vector<std::string>& runFiles,
         throw FileError(error.toStdString());
 }
 
+/// The user's names belong to the curves that were selected `before`. They follow them into the new
+/// selection, and may be used in it.
+void keepOwnNames(
+    const Figure& figure, const FigureStyle& before, FigureStyle& now, bool hasNewNames) {
+    const QStringList named = figureLabels(withCurves(figure, before.curves));
+    for (QString& text : now.curves)
+        if (const qsizetype index = before.names.indexOf(text); index >= 0 && index < named.size())
+            text = named[index];
+    if (hasNewNames || before.names.isEmpty())
+        return;
+    now.names.clear();
+    for (const QString& label : figureLabels(withCurves(figure, now.curves)))
+        now.names << before.names.value(named.indexOf(label));
+}
+
 /// `result` and `against` hold where no option names others.
 Figure sweepFigure(const SweepResults& results, const std::string& source, const std::string& path,
     const ChartOptions& options, std::string result, std::string against) {
@@ -226,6 +243,9 @@ void exportFigureAgain(
     const bool hasTable = !fact(keptTableName).empty() && kept.matrix.rows.isEmpty()
         && fact("against") != clusterTimeColumn && fact("against") != epochsColumn;
     warnOfUnusedOptions(hasTable ? "chart:study" : redrawnFigure, path, given.given);
+    if (!hasTable && !fact(keptPlanName).empty()
+        && (given.result || given.against || isGiven(given, "--lang")))
+        say("note: for another language or result, export from the sweep's folder.");
     ChartOptions options = given;
     const std::string own = languages().contains(kept.source.value(QStringLiteral("language")))
         ? fact("language")
@@ -236,20 +256,29 @@ void exportFigureAgain(
         && (options.result || options.against || options.equation
             || (isGiven(options, "--lang") && endingOf(path) != ".csv"));
     if (isRebuilt) {
-        const QStringList labels = figureLabels(kept);
+        const QStringList labels = figureLabels(kept), curves = curveNames(kept),
+                          selected = curveNames(withCurves(kept, style.curves));
         options.equation = options.equation || !kept.x.panels.isEmpty();
         kept = sweepFigure(
             sweepResultsOfFigure(figure), figure, path, options, fact("result"), fact("against"));
         if (options.against && figureLabels(kept) != labels) // they named other series
             style.names.clear();
-        if (figureLabels(kept) != labels)
-            style.curves.clear();
+        // Their names may be in another language now.
+        const QStringList renamed = curveNames(kept);
+        const bool hasSameCurves
+            = renamed.size() == curves.size() && (!options.against || renamed == curves);
+        if (!style.curves.isEmpty() && !hasSameCurves && !options.curves)
+            say("note: the chart has other curves now, so all are shown.");
+        const bool selects = !std::exchange(style.curves, {}).isEmpty() && hasSameCurves;
+        for (const QString& name : selects ? selected : QStringList())
+            style.curves << renamed.value(curves.indexOf(name));
     } else {
         useLanguage(own);
     }
-    if (options.curves) // they named the curves of another selection
-        style.names.clear();
-    saveWithCaption(kept, styleFrom(options, style), path, options, !options.size && !isRebuilt);
+    FigureStyle restyled = styleFrom(options, style);
+    if (options.curves)
+        keepOwnNames(kept, style, restyled, options.names.has_value());
+    saveWithCaption(kept, restyled, path, options, !options.size && !isRebuilt);
 }
 
 void exportChart(const std::string& chart, const std::vector<std::string>& runFiles,

@@ -34,7 +34,8 @@ class Help(Case):
             first = self.cli(f"scenario validate first-run --set {field}=[3]", 2).stderr.splitlines()[0]
             example = re.search(r"such as (\{.*\})", first)[1]
             self.cli(f"scenario validate first-run --set {field}=[{example}]")
-        self.assertIn("[196,64,10]", self.cli('simulate first-run --set model.layers=[196,"a",10]', 2).stderr)
+        (error,) = self.cli('simulate first-run --set model.layers=[196,"a",10]', 2).stderr.splitlines()
+        self.assertIn("[196,64,10]", error)
 
 
 class OrdinaryFiles(Case):
@@ -51,6 +52,7 @@ class OrdinaryFiles(Case):
     def test_other_unknown_models_are_refused(self):
         for changes in ({"hidden_act": "gelu"}, {"intermediate_size": None}, {"kv_lora_rank": 512},
                         {"moe_intermediate_size": 768}, {"mamba_d_state": 128}, {"is_encoder_decoder": True},
+                        {"vision_config": {"depth": 32}}, {"architectures": ["EuroBertForMaskedLM"]},
                         {"layer_types": ["linear_attention", "full_attention"]}):
             self.config(**changes)
             self.assertIn('"olmo3" is not supported', self.cli("import config.json", 2).stderr)

@@ -82,9 +82,33 @@ class Charts(Case):
         texts = self.export("s --what chart:study --curves 4")
         self.assertEqual(self.done.stderr, "")
         self.assertEqual(len([text for text in texts if "batch" in text]), 3)
-        self.assertIn("3 of 9 curves", self.done.stdout)
+        self.assertIn("Curves shown: 3 of 9", self.done.stdout)
         self.assertEqual(len(self.curves("f.svg")), 6)  # the points and the model of each
         self.assertIn("Ring allreduce", self.cli("export f.svg --curves tree --to g.svg", 2).stderr)
+
+    def test_names_follow_the_selected_curves(self):
+        self.cli("sweep first-run --simulate --set steps=4 --vary architecture.kind=ps,p2p,ring --vary workers=2,8 "
+                 "--out s")
+        whole = self.curves("s --what chart:study")
+        self.export("s --what chart:study --curves ring,peer --names R,P")
+        self.assertEqual(self.curves("f.svg")["R"], whole["Ring allreduce"])
+        self.assertEqual(self.curves("f.svg --curves P")["P"], whole["Peer to peer"])
+        texts = self.export("f.svg --lang de")
+        self.assertIn("2 von 3", self.done.stdout)
+        self.assertLessEqual({"R", "P"}, set(texts))
+
+    def test_the_idle_share_of_a_pipeline_is_its_bubble(self):
+        self.cli("sweep pipeline --simulate --set schedule=gpipe --set layer_times=equal --set steps=20 "
+                 "--set bandwidth=1Tbit/s --set latency=1ns --vary microbatches=2,4,8 --out s")
+        (curve,) = self.curves("s --what chart:study --result idle_share").values()
+        for microbatches, percent in curve:
+            self.assertNear(percent, 100 * 3 / (microbatches + 3), 0.01)  # four stages
+
+    def test_a_network_that_changes_along_a_curve_is_named(self):
+        self.cli("sweep resnet-50 --simulate --set steps=2 --vary architecture.kind=ps,ring --adapt "
+                 "--vary workers=8,16 --out s")
+        self.export("s --what chart:study --result throughput")
+        self.assertRegex(" ".join(self.done.stdout.split()), "server has links of 960 Gbit/s with 8 workers, but")
 
     def test_a_caption_does_not_repeat_a_name(self):
         for stage in 1, 2:

@@ -13,12 +13,30 @@ namespace ringside {
 
 namespace {
 
-/// "4" is neither in "64 workers" nor in "0.4". A no-break space counts as a space.
-bool namesCurve(const QString& text, const QString& name) {
-    const QRegularExpression words(QStringLiteral(R"((?<!\w|\d[.,])%1(?!\w|[.,]\d))")
-                                       .arg(QRegularExpression::escape(text.simplified())),
-        QRegularExpression::CaseInsensitiveOption | QRegularExpression::UseUnicodePropertiesOption);
-    return !text.isEmpty() && name.simplified().contains(words);
+/// The names that are equal to the text, or else those that contain it. "4" is neither in "64
+/// workers" nor in "0.4". A no-break space counts as a space.
+QStringList matchingNames(const QStringList& names, const QString& text) {
+    const QString literal = QRegularExpression::escape(text.simplified());
+    for (const char* pattern : {"^%1$", R"((?<!\w|\d[.,])%1(?!\w|[.,]\d))"}) {
+        const QRegularExpression words(QString::fromLatin1(pattern).arg(literal),
+            QRegularExpression::CaseInsensitiveOption
+                | QRegularExpression::UseUnicodePropertiesOption);
+        QStringList found = names;
+        found.removeIf([&](const QString& name) { return !name.simplified().contains(words); });
+        if (!found.isEmpty() && !literal.isEmpty())
+            return found;
+    }
+    return {};
+}
+
+/// Curves of one architecture spread over its shades again.
+void reassignShades(std::vector<FigureSeries>& series) {
+    std::vector<int> order;
+    for (FigureSeries& one : series) {
+        order.push_back(one.shade);
+        one.shade = one.shades = 0;
+    }
+    assignShades(series, order);
 }
 
 } // namespace
@@ -35,34 +53,42 @@ QStringList curveNames(const Figure& figure) {
 QString unmatchedCurveText(const Figure& figure, const QStringList& texts) {
     const QStringList names = curveNames(figure);
     for (const QString& text : texts)
-        if (!text.isEmpty() && std::ranges::none_of(names, [&](const QString& name) {
-                return namesCurve(text, name);
-            }))
+        if (!text.isEmpty() && matchingNames(names, text).isEmpty())
             return text;
     return {};
 }
 
 Figure withCurves(const Figure& figure, const QStringList& texts) {
     const QStringList all = curveNames(figure);
-    QStringList hidden = all;
+    QStringList kept;
     for (const QString& text : texts)
-        hidden.removeIf([&](const QString& name) { return namesCurve(text, name); });
-    if (hidden.isEmpty() || hidden.size() == all.size())
+        kept << matchingNames(all, text);
+    kept.removeDuplicates();
+    if (kept.isEmpty() || kept == all)
         return figure;
     const Figure whole = withCaption(figure);
     Figure shown = whole;
     shown.series.clear();
-    for (const FigureSeries& series : whole.series) {
-        const FigureSeries* curve = namedCurveOf(whole, series);
-        const bool marksCrossing = !series.architecture && !series.pointLabels.isEmpty();
-        if (curve ? !hidden.contains(curve->endLabel) : !marksCrossing)
-            shown.series.push_back(series);
-    }
+    const auto keep = [&](const QString& name) {
+        for (const FigureSeries& series : whole.series) {
+            const FigureSeries* curve = namedCurveOf(whole, series);
+            const bool marksCrossing = !series.architecture && !series.pointLabels.isEmpty();
+            if (curve ? curve->endLabel == name
+                      : name.isEmpty() && (!marksCrossing || kept.size() == all.size()))
+                shown.series.push_back(series);
+        }
+    };
+    std::ranges::for_each(kept, keep);
+    keep({}); // reference lines
+    if (kept.size() == all.size())
+        return shown;
+    reassignShades(shown.series);
     for (ResultDetail& detail : shown.details)
-        detail.names.removeIf([&](const QString& name) { return hidden.contains(name); });
+        detail.names.removeIf(
+            [&](const QString& name) { return all.contains(name) && !kept.contains(name); });
     std::erase_if(shown.details, [](const ResultDetail& one) { return one.names.isEmpty(); });
-    shown.legend.push_back({QCoreApplication::translate("CurveFilter", "%1 of %2 curves are shown")
-                                .arg(all.size() - hidden.size())
+    shown.legend.push_back({QCoreApplication::translate("CurveFilter", "curves shown: %1 of %2")
+                                .arg(kept.size())
                                 .arg(all.size())});
     return shown;
 }

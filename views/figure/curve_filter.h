@@ -11,8 +11,9 @@ QStringList curveNames(const Figure&);
 /// The first text that no curve has in its name; empty if there is none.
 QString unmatchedCurveText(const Figure&, const QStringList& texts);
 
-/// Only the curves whose names contain one of the texts as whole words, in any case. Reference
-/// lines stay. The figure is unchanged if no curve or every curve matches.
+/// Only the curves that the texts select, in their order. A text selects the curve with that name,
+/// or else all with these words in their name, in any case. Reference lines stay. The figure is
+/// unchanged if no curve matches.
 Figure withCurves(const Figure&, const QStringList& texts);
 
 /// A text that selects some of the curves, if there are too many to tell apart; otherwise empty.

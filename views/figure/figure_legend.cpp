@@ -188,6 +188,8 @@ std::vector<LegendItem> legendItems(const FigureChart& chart) {
             if (!name.isEmpty() && isOfOneSeries(entry) && !item.entry.word.contains(name))
                 item.entry.word = QStringLiteral("%1, %2").arg(name, item.entry.word);
         }
+    std::ranges::stable_partition(
+        items, [](const LegendItem& item) { return symbolWidthOf(item) > 0; });
     if (chart.standalone() && !figure.matrix.rows.isEmpty() && figure.title.isEmpty())
         items.push_back(styleItem(chart, {FigureAxis{figure.matrix.unit}.displayTitle()}));
     const double line = chart.textPixels();

@@ -117,7 +117,10 @@ bool hasIntervalBand(const Figure& figure, const FigureSeries& series) {
 }
 
 Marker drawnMarker(const Figure& figure, const FigureSeries& series) {
-    return series.notes.isEmpty() && hasIntervalBand(figure, series) ? Marker::None : series.marker;
+    constexpr qsizetype maxBesideDashes = 12;
+    const bool isDense = hasIntervalBand(figure, series)
+        || (figure.keyed && series.line != Qt::NoPen && series.points.size() > maxBesideDashes);
+    return isDense && series.notes.isEmpty() ? Marker::None : series.marker;
 }
 
 BandEdges bandOf(const Figure& figure, const FigureSeries& series) {

@@ -22,7 +22,7 @@ Marker curveMarker(ArchitectureKind, qsizetype pointCount);
 /// Whether the intervals of the figure's lines are bands, because error bars would be too dense.
 bool hasIntervalBands(const Figure&);
 bool hasIntervalBand(const Figure&, const FigureSeries&);
-/// A band replaces the markers too, unless each point is a result with its own note.
+/// A dense line with a band or its own dashes has no markers, unless each point has its own note.
 Marker drawnMarker(const Figure&, const FigureSeries&);
 
 struct BandEdges {

@@ -577,7 +577,7 @@ const std::vector<std::string>& sweepResultColumns() {
     static const std::vector<std::string> columns{"whole_epoch_s", "samples_per_s", "test_accuracy",
         "test_loss", "train_loss", "wait_s", "compute_s", "exposed_communication_s", speedupColumn,
         "step_s", workerSpeedupColumn, lateStreakColumn, stalenessColumn, "tokens_per_s",
-        neverAppliedColumn, driftColumn, targetRoundsColumn, targetTimeColumn};
+        neverAppliedColumn, driftColumn, targetRoundsColumn, targetTimeColumn, "idle_share"};
     return columns;
 }
 
@@ -670,6 +670,8 @@ Figure sweepChart(const SweepResults& results, const std::string& result,
     if (figure.x.prefixed)
         figure.x.label = axisName(results.plan, against);
     figure.y.title = baseline ? what : sweepColumnTitle(result);
+    if (figure.y.title.endsWith(u"(s)") && figure.y.high < 0.1)
+        figure.y.seconds = 1;
     if (showsStreaks) {
         figure.y.title = SweepChartText::tr("Rounds");
         figure.title = SweepChartText::tr("Late streak of a worker and delay of a gradient vs. %1")

@@ -4,6 +4,7 @@
 #include "engine/catalog/catalog.h"
 #include "engine/sweep/sweep_figure.h"
 #include "engine/words/catalog_words.h"
+#include "engine/words/number_text.h"
 #include "views/sweep/field_scale.h"
 #include "views/sweep/study_conditions.h"
 #include "views/sweep/sweep_words.h"
@@ -63,6 +64,24 @@ std::vector<ShownResult> subjectsOf(const SweepResults& results, const std::stri
     return subjects;
 }
 
+/// What changes or stays the same along a curve, although its axis suggests otherwise.
+QStringList curveCaveats(const Figure& figure, const SweepPlan& plan, const std::string& against) {
+    QStringList notes;
+    for (const ShownResult& curve : figure.subjects) {
+        const double first = curve.scenarios.front().cluster.bandwidthBitsPerS,
+                     last = curve.scenarios.back().cluster.bandwidthBitsPerS;
+        if (first != last && against == "cluster.workers" && !curve.label.isEmpty())
+            notes << SweepFigureText::tr("%1 has links of %2 with %3, but of %4 with %5.")
+                         .arg(curve.label, rateText(first),
+                             workersText(curve.scenarios.front().cluster.workers), rateText(last),
+                             workersText(curve.scenarios.back().cluster.workers));
+    }
+    if (against == "architecture.bucket_bytes" && plan.base.architecture.buckets != Buckets())
+        notes << SweepFigureText::tr("The scenario's buckets are merged up to the bucket size, but "
+                                     "never split, so small sizes can give equal results.");
+    return notes;
+}
+
 QStringList runStamps(const SweepResults& results) {
     std::set<quint64> seeds;
     QStringList stamps;
@@ -110,8 +129,11 @@ void describeSweep(Figure& figure, const SweepResults& results, const std::strin
         figure.naming.inLabels.insert(axis.path);
     figure.stamps = runStamps(results);
     const bool showsEpochs = result == "whole_epoch_s" || against == "whole_epoch_s";
-    for (const QString& caveat :
-        studyCaveats(results) + (showsEpochs ? epochNotes(results) : QStringList()))
+    QStringList caveats = curveCaveats(figure, results.plan, against) + studyCaveats(results);
+    if (result.ends_with("_per_s")
+        && !figure.naming.showsLearning) // a rate allows for the amount of work
+        caveats.removeAll(unequalSamplesNote(results.means));
+    for (const QString& caveat : caveats + (showsEpochs ? epochNotes(results) : QStringList()))
         figure.legend.push_back({caveat});
     figure.source[QStringLiteral("result")] = QString::fromStdString(result);
     figure.source[QStringLiteral("against")] = QString::fromStdString(against);

@@ -48,7 +48,7 @@ struct ResultColumn {
     double factor = 1;
 };
 /// The results that charts and tables show.
-constexpr std::array<ResultColumn, 20> resultColumns{{
+constexpr std::array<ResultColumn, 21> resultColumns{{
     {clusterTimeColumn, QT_TRANSLATE_NOOP("SweepText", "Cluster time"), "s"},
     {epochsColumn, QT_TRANSLATE_NOOP("SweepText", "Epochs trained"), ""},
     {"whole_epoch_s", QT_TRANSLATE_NOOP("SweepText", "Epoch time"), "s"},
@@ -73,6 +73,7 @@ constexpr std::array<ResultColumn, 20> resultColumns{{
     {driftColumn, QT_TRANSLATE_NOOP("SweepText", "Largest drift / published bound"), ""},
     {targetRoundsColumn, QT_TRANSLATE_NOOP("SweepText", "Rounds to the target"), ""},
     {targetTimeColumn, QT_TRANSLATE_NOOP("SweepText", "Time to the target"), "s"},
+    {"idle_share", QT_TRANSLATE_NOOP("SweepText", "Idle share"), "%", 100},
 }};
 const ResultColumn* resultColumn(const std::string& column) {
     const auto found = std::ranges::find_if(

@@ -67,21 +67,28 @@ bool hasExperts(const nlohmann::json& config) {
 /// Has no default sizes.
 constexpr ModelType llamaShape{"", {0, 0, 0, 0}, true, Biases::None};
 
-/// Experts, latent attention, state-space and recurrent layers have keys or layer types of their
-/// own.
-bool hasOtherLayers(const nlohmann::json& config) {
+/// The key that shows experts, latent attention, recurrent or repeated layers, an encoder or other
+/// inputs than text; empty if there is none.
+std::string keyOfOtherLayers(const nlohmann::json& config) {
     constexpr std::array parts{"expert", "moe", "lora_rank", "mamba", "ssm", "linear_", "conv",
-        "hybrid", "encoder", "cross_att"};
-    for (const auto& item : config.items())
-        if (const nlohmann::json& value = item.value(); !value.is_null() && value != false
-            && value != 0 && std::ranges::any_of(parts, [&](const char* part) {
-                   return item.key().find(part) != std::string::npos;
-               }))
-            return true;
-    const nlohmann::json layers = config.value("layer_types", nlohmann::json());
-    return std::any_of(layers.begin(), layers.end(), [](const nlohmann::json& layer) {
-        return layer != "full_attention" && layer != "sliding_attention";
-    });
+        "hybrid", "encoder", "cross_att", "vision_config", "audio_config", "ut_steps"};
+    for (const auto& item : config.items()) {
+        const nlohmann::json& value = item.value();
+        const auto isInKey
+            = [&](const char* part) { return item.key().find(part) != std::string::npos; };
+        const auto isOther = [&](const nlohmann::json& entry) {
+            return item.key() == "architectures"
+                ? entry.is_string() && entry.get<std::string>().ends_with("MaskedLM")
+                : item.key() == "layer_types" && entry != "full_attention"
+                    && entry != "sliding_attention";
+        };
+        const bool isSet = !value.is_null() && value != false && value != 0;
+        if (isSet
+            && (std::ranges::any_of(parts, isInKey)
+                || std::any_of(value.begin(), value.end(), isOther)))
+            return item.key();
+    }
+    return {};
 }
 
 bool hasLlamaShape(const nlohmann::json& config) {
@@ -89,7 +96,7 @@ bool hasLlamaShape(const nlohmann::json& config) {
         "intermediate_size", "vocab_size"};
     const nlohmann::json activation
         = config.value("hidden_act", config.value("hidden_activation", nlohmann::json()));
-    return (activation == "silu" || activation == "swish") && !hasOtherLayers(config)
+    return (activation == "silu" || activation == "swish")
         && std::ranges::all_of(sizes, [&](const char* key) { return config.contains(key); });
 }
 
@@ -177,6 +184,10 @@ public:
                 return type;
             known.append(known.empty() ? "" : ", ").append(type.id);
         }
+        if (const std::string key = keyOfOtherLayers(m_config); !key.empty())
+            throw ScenarioError("model_type",
+                shortText(name) + " is not supported: its " + shortText(nlohmann::json(key))
+                    + " shows that it is not a plain dense decoder");
         if (name.is_string() && hasLlamaShape(m_config))
             return llamaShape;
         throw ScenarioError("model_type",

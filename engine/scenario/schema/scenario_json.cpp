@@ -141,7 +141,10 @@ Scenario readScenario(
     if (recorded)
         std::erase_if(found, wasAllowed);
     for (const Fault& fault : found)
-        if (std::ranges::find(faults, fault.path, &Fault::path) == faults.end())
+        if (std::ranges::none_of(faults, [&](const Fault& known) { // a list ends at a wrong element
+                return known.path == fault.path
+                    || (fault.path == "model.layers" && known.path.starts_with(fault.path + '['));
+            }))
             faults.push_back(fault);
     if (!faults.empty())
         throw ScenarioError(faults);
