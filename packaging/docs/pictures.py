@@ -97,7 +97,7 @@ def pause_at(gui: Gui, steps: int, hops: int, finished: str = "finished in") -> 
 
 def run_tab(space: Workspace, path: Path) -> None:
     """Records the screen while the ring waits for a straggler, and then while eager-SGD does not."""
-    video = space.folder / "screen.mkv"
+    video = space.folder / "screen.nut"
     with virtual_display("1280x720") as display, open_gui(space.build / "bin", space.build, display) as gui:
         gui.do("choose", "Workers", "8")
         gui.do("choose", "Stragglers", "one straggler × 4")
@@ -106,8 +106,7 @@ def run_tab(space: Workspace, path: Path) -> None:
         time.sleep(3)
         with ThreadPoolExecutor() as pool:
             recording = pool.submit(run_ffmpeg, "-f", "x11grab", "-draw_mouse", "0", "-framerate", "12", "-video_size",
-                                    "1280x720", "-i", display, "-t", "16", "-c:v", "rawvideo", "-pix_fmt", "bgr0",
-                                    "-allow_raw_vfw", "1", video)
+                                    "1280x720", "-i", display, "-t", "16", "-c:v", "rawvideo", video)
             time.sleep(7)
             gui.do("choose", "Architecture", "Eager, solo")
             recording.result()
