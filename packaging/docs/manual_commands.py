@@ -24,7 +24,7 @@ class Command:
 
 def commands_of(page: str) -> list[Command]:
     """A loop is one command."""
-    commands = []
+    commands: list[Command] = []
     for kind, block in re.findall(r"(?ms)^```(sh|console)\n(.*?)^```", page):
         if kind == "sh":
             commands += map(Command, re.findall(r"(?m)^(for .*\n(?:.*\n)*?done|(?:.*\\\n)*.+)$", block))

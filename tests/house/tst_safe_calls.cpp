@@ -49,7 +49,7 @@ const std::vector<Rule>& rules() {
                 "engine/process", "engine/record", "engine/results/host.cpp", "engine/run",
                 "engine/strategies/training_start.cpp", "views/page/page_form.cpp",
                 "views/report/report_figures.cpp", "views/window/window_settings.cpp",
-                "views/words/glossary.cpp"},
+                "views/help/manual_window.cpp", "views/words/glossary.cpp"},
             "waits for ever on a pipe and reads a device without end; use fileText()"},
     };
     return all;
