@@ -12721,8 +12721,8 @@
         <translation>Keine Gesamtsumme</translation>
     </message>
     <message>
-        <source>neighbours average</source>
-        <translation>Nachbarn mitteln</translation>
+        <source>local means</source>
+        <translation>lokale Mittel</translation>
     </message>
     <message>
         <source>starts the sum</source>

@@ -78,7 +78,7 @@ QString gossipPhase(StageFrame& frame, const RoundSlice& slice, const SliceIndex
     frame.sentence = index.pushes
         ? pushSentence(slice, index.workers)
         : StageText::tr("each worker averages with its two neighbours only");
-    frame.centre = {StageText::tr("No global sum"), StageText::tr("neighbours average")};
+    frame.centre = {StageText::tr("No global sum"), StageText::tr("local means")};
     if (weights.started == 0)
         return StageText::tr("computing");
     if (weights.delivered == weights.total)

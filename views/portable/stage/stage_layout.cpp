@@ -464,6 +464,7 @@ StageLayout layoutNetwork(const Scenario& scenario, const QRectF& area, double w
         = layout.topology != Topology::Star
         && ((!oneWay && layout.topology != Topology::Neighbours) || layout.rackSize < layout.workers
             || layout.workers == 2 || layout.workers == 3
+            || (layout.workers == 4 && layout.topology == Topology::Neighbours)
             || (isEager(scenario.architecture.kind)
                 && scenario.architecture.collective != Collective::Ring)
             || isGradientPush(scenario.architecture));
