@@ -145,6 +145,7 @@ private slots:
         }
     }
 
+    /// The inner messages of four gossip workers would cover it.
     void sixTechniquesHaveSpaceForTheirRule() {
         using enum ArchitectureKind;
         for (const ArchitectureKind kind :
@@ -152,7 +153,8 @@ private slots:
             for (const int workers : {4, 8})
                 for (const QRectF area : {QRectF(0, 0, 790, 470), QRectF(0, 0, 730, 300)})
                     QVERIFY(layoutStage(listedScenario(kind, workers), area).traffic
-                        == TrafficPlace::Middle);
+                        == (kind == Gossip && workers == 4 ? TrafficPlace::LegendRow
+                                                           : TrafficPlace::Middle));
     }
 };
 
