@@ -18,6 +18,7 @@
 #include "views/figure/figure_caption.h"
 #include "views/figure/figure_export.h"
 #include "views/portable/moment/contribution_rows.h"
+#include "views/sweep/sweep_axes.h"
 #include "views/sweep/sweep_results.h"
 #include "views/sweep/sweep_words.h"
 #include "views/words/window_language.h"

@@ -84,7 +84,7 @@ std::vector<SweepMean> sweepMeans(
         for (const std::string& name : averaged)
             mean.samples[name].push_back(numberOf(row[columnOf(columns, name)]).value_or(NAN));
         const double seconds = numberOf(row[columnOf(columns, "cluster_s")]).value_or(0);
-        mean.samples["idle_share"].push_back(
+        mean.samples[idleShareColumn].push_back(
             seconds > 0 ? 1 - mean.samples["compute_s"].back() / seconds : NAN);
     }
     std::vector<SweepMean> means;

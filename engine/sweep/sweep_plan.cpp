@@ -234,6 +234,10 @@ Scenario resizedInSweep(const SweepPlan& plan, const Scenario& scenario, int wor
     return withWorkerCount(withEditThroughout(scenario, dropMissing), workers);
 }
 
+std::size_t axisIndex(const SweepPlan& plan, std::string_view path) {
+    return std::size_t(std::ranges::find(plan.axes, path, &SweepAxis::path) - plan.axes.begin());
+}
+
 std::size_t placesOf(const SweepPlan& plan) {
     std::size_t count = 1;
     for (const SweepAxis& axis : plan.axes)

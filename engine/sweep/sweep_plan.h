@@ -68,6 +68,8 @@ Scenario resizedInSweep(const SweepPlan&, const Scenario&, int workers);
 std::size_t placesOf(const SweepPlan&);
 std::vector<std::string> valuesAt(const SweepPlan&, std::size_t place);
 std::optional<std::size_t> placeOf(const SweepPlan&, std::span<const std::string> values);
+/// The index of a field among the varied ones; their number if it is not varied.
+std::size_t axisIndex(const SweepPlan&, std::string_view path);
 /// The scenario of a grid point with the first seed. Throws ScenarioError.
 Scenario scenarioAt(const SweepPlan&, const std::vector<std::string>& values);
 

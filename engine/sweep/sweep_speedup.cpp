@@ -12,17 +12,15 @@ namespace ringside {
 
 namespace {
 
-std::optional<std::size_t> axisIndex(const SweepPlan& plan, std::string_view path) {
-    const auto axis = std::ranges::find(plan.axes, path, &SweepAxis::path);
-    return axis == plan.axes.end()
-        ? std::nullopt
-        : std::optional(static_cast<std::size_t>(axis - plan.axes.begin()));
+std::optional<std::size_t> variedAxis(const SweepPlan& plan, std::string_view path) {
+    const std::size_t axis = axisIndex(plan, path);
+    return axis < plan.axes.size() ? std::optional(axis) : std::nullopt;
 }
 
 bool isOverWorkers(const SweepPlan& plan, const std::string& column) {
-    const auto kinds = axisIndex(plan, kindPath);
+    const auto kinds = variedAxis(plan, kindPath);
     const bool comparesKinds = kinds && plan.axes[*kinds].values.size() > 1;
-    return axisIndex(plan, "cluster.workers")
+    return variedAxis(plan, "cluster.workers")
         && (column == workerSpeedupColumn || (column == speedupColumn && !comparesKinds));
 }
 
@@ -32,7 +30,7 @@ int workerCount(const std::string& value) {
 
 /// `means` must not be empty.
 std::string fewestWorkersValue(const SweepPlan& plan, const std::vector<SweepMean>& means) {
-    const std::size_t axis = axisIndex(plan, "cluster.workers").value_or(0);
+    const std::size_t axis = variedAxis(plan, "cluster.workers").value_or(0);
     return std::ranges::min_element(means, {}, [&](const SweepMean& mean) {
         return workerCount(mean.values[axis]);
     })->values[axis];
@@ -71,7 +69,7 @@ void addRatios(std::vector<SweepMean>& means, std::size_t axis, const std::strin
 void addSpeedups(const SweepPlan& plan, std::vector<SweepMean>& means) {
     if (means.empty())
         return;
-    if (const auto kinds = axisIndex(plan, kindPath)) {
+    if (const auto kinds = variedAxis(plan, kindPath)) {
         const std::string& first = plan.axes[*kinds].values.front();
         if (!isOverWorkers(plan, speedupColumn))
             addRatios(means, *kinds, first, speedupColumn,
@@ -80,7 +78,7 @@ void addSpeedups(const SweepPlan& plan, std::vector<SweepMean>& means) {
         if (plan.shapesLinks)
             addRatios(means, *kinds, first, modelSpeedupColumn, shapedModelColumn);
     }
-    if (const auto workers = axisIndex(plan, "cluster.workers"))
+    if (const auto workers = variedAxis(plan, "cluster.workers"))
         for (const char* column : {workerSpeedupColumn, speedupColumn})
             if (isOverWorkers(plan, column))
                 addRatios(

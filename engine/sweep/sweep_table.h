@@ -83,6 +83,8 @@ inline constexpr const char *lateStreakColumn = "longest_late_streak",
 inline constexpr const char *neverAppliedColumn = "never_applied_share",
                             *driftColumn = "drift_over_bound",
                             *safeDriftColumn = "drift_over_safe_bound";
+/// The share of the cluster time in which a worker does not compute.
+inline constexpr const char* idleShareColumn = "idle_share";
 /// Until SweepPlan::target was reached.
 inline constexpr const char *targetRoundsColumn = "rounds_to_target",
                             *targetTimeColumn = "time_to_target_s";

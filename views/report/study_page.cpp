@@ -5,6 +5,7 @@
 #include "views/report/report_page.h"
 #include "views/sweep/study_answers.h"
 #include "views/sweep/study_conditions.h"
+#include "views/sweep/sweep_axes.h"
 #include "views/sweep/sweep_words.h"
 
 #include <QDir>

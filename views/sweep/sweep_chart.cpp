@@ -13,6 +13,7 @@
 #include "views/figure/figure_fit.h"
 #include "views/figure/figure_markers.h"
 #include "views/sweep/field_scale.h"
+#include "views/sweep/sweep_axes.h"
 #include "views/sweep/sweep_results.h"
 #include "views/sweep/sweep_words.h"
 
@@ -32,10 +33,6 @@ struct SweepChartText {
     Q_DECLARE_TR_FUNCTIONS(SweepChart)
 };
 
-std::size_t placeOf(const SweepPlan& plan, std::string_view path) {
-    return std::size_t(std::ranges::find(plan.axes, path, &SweepAxis::path) - plan.axes.begin());
-}
-
 /// One line of the chart: the grid points that differ only in what stands along x.
 struct SweepLine {
     QString name;
@@ -46,7 +43,7 @@ struct SweepLine {
 };
 
 ArchitectureKind kindOf(const SweepPlan& plan, const SweepMean& mean) {
-    const std::size_t place = placeOf(plan, kindPath), setup = placeOf(plan, setupPath);
+    const std::size_t place = axisIndex(plan, kindPath), setup = axisIndex(plan, setupPath);
     if (const Architecture* named
         = place < mean.values.size() ? architectureNamed(mean.values[place]) : nullptr)
         return named->kind;
@@ -58,13 +55,13 @@ ArchitectureKind kindOf(const SweepPlan& plan, const SweepMean& mean) {
 /// own panel, or its own categories.
 bool groupsBySetup(const SweepPlan& plan, const std::string& against) {
     const auto varies
-        = [&](std::string_view path) { return placeOf(plan, path) < plan.axes.size(); };
+        = [&](std::string_view path) { return axisIndex(plan, path) < plan.axes.size(); };
     return varies(setupPath) && varies(kindPath) && varies(against) && against != setupPath;
 }
 
 /// The fields whose values tell the lines apart.
 std::vector<std::size_t> groupedBy(const SweepPlan& plan, const std::string& against) {
-    const std::size_t along = placeOf(plan, against), kind = placeOf(plan, kindPath);
+    const std::size_t along = axisIndex(plan, against), kind = axisIndex(plan, kindPath);
     if (along == plan.axes.size()) // a result
         return {kind < plan.axes.size() ? kind : 0};
     std::vector<std::size_t> fields;
@@ -76,7 +73,7 @@ std::vector<std::size_t> groupedBy(const SweepPlan& plan, const std::string& aga
 }
 
 void tellKind(SweepLine& line, const SweepPlan& plan, const SweepMean& mean) {
-    const std::size_t place = placeOf(plan, runKindPath);
+    const std::size_t place = axisIndex(plan, runKindPath);
     if (place == plan.axes.size())
         return;
     const auto& kinds = plan.axes[place].values;
@@ -96,7 +93,7 @@ std::vector<SweepLine> linesOf(
     std::vector<SweepLine> lines;
     for (const SweepMean& mean : results.means) {
         if (repeatsAnotherPoint(results.plan, mean.values, omitted)
-            || (setup && mean.values[placeOf(results.plan, setupPath)] != *setup))
+            || (setup && mean.values[axisIndex(results.plan, setupPath)] != *setup))
             continue;
         SweepLine next{seriesLabel(results.plan, mean.values, omitted), kindOf(results.plan, mean)};
         tellKind(next, results.plan, mean);
@@ -138,7 +135,7 @@ public:
         : m_results(results)
         , m_result(result)
         , m_against(against)
-        , m_along(placeOf(results.plan, against))
+        , m_along(axisIndex(results.plan, against))
         , m_baselineWorkers(baselineWorkers(results.plan, results.means, result))
         , m_showsPublished(showsPublished) {
         if (m_along < results.plan.axes.size())
@@ -237,7 +234,7 @@ public:
         if (!hasCategoriesPerSetup())
             return m_scale ? std::optional(m_scale->axis()) : std::nullopt;
         QStringList names;
-        const SweepAxis& setups = m_results.plan.axes[placeOf(m_results.plan, setupPath)];
+        const SweepAxis& setups = m_results.plan.axes[axisIndex(m_results.plan, setupPath)];
         for (const std::string& setup : setups.values)
             for (const QString& name : m_scale->axis().names)
                 names << QStringLiteral("%1, %2").arg(sweepValueText(setups.path, setup), name);
@@ -253,7 +250,7 @@ private:
         const double position = m_scale->positionOf(mean.values[m_along]);
         if (!hasCategoriesPerSetup())
             return position;
-        const std::size_t setup = placeOf(m_results.plan, setupPath);
+        const std::size_t setup = axisIndex(m_results.plan, setupPath);
         const std::vector<std::string>& setups = m_results.plan.axes[setup].values;
         return position
             + double((std::ranges::find(setups, mean.values[setup]) - setups.begin())
@@ -292,7 +289,7 @@ private:
     /// Which of a line's marks this is, where no field stands along x. The legend names the line.
     QString variedValue(const SweepMean& mean) const {
         const std::string field = usualField(m_results.plan);
-        const std::size_t place = placeOf(m_results.plan, field);
+        const std::size_t place = axisIndex(m_results.plan, field);
         return place < mean.values.size() && place != groupedBy(m_results.plan, m_against).front()
             ? sweepValueText(field, mean.values[place])
             : QString();
@@ -468,7 +465,7 @@ std::vector<Panel> panelPerLine(const LineSeries& series, const std::vector<Swee
 void addSetupPanels(Figure& figure, const LineSeries& series, const SweepResults& results,
     const std::string& against) {
     std::vector<Panel> panels;
-    const SweepAxis& setups = results.plan.axes[placeOf(results.plan, setupPath)];
+    const SweepAxis& setups = results.plan.axes[axisIndex(results.plan, setupPath)];
     for (const std::string& setup : setups.values) {
         Panel& panel = panels.emplace_back(Panel{sweepValueText(setups.path, setup),
             seriesOf(series, linesOf(results, against, &setup))});
@@ -518,12 +515,6 @@ void addIdealScaling(Figure& figure, const LineSeries& series) {
     figure.series.insert(figure.series.begin(), std::move(ideal));
 }
 
-/// The built-in sweep that a plan was made from, or null.
-const BuiltInSweep* builtInSweepOf(const SweepPlan& plan) {
-    const auto found = std::ranges::find(builtInSweeps(), plan.study, &BuiltInSweep::name);
-    return found == builtInSweeps().end() ? nullptr : &*found;
-}
-
 /// A cluster with two levels has two bandwidths and two latencies.
 QString axisName(const SweepPlan& plan, const std::string& column) {
     for (const std::string quantity : {"bandwidth_bits_per_s", "latency_s"})
@@ -532,63 +523,14 @@ QString axisName(const SweepPlan& plan, const std::string& column) {
     return sweepColumnName(column);
 }
 
-bool isQuality(const std::string& column) {
-    return column.starts_with("test_") || column.starts_with("train_");
-}
-
-} // namespace
-
-std::string usualField(const SweepPlan& plan) {
-    if (plan.study == overlapPaperSweep && placeOf(plan, kindPath) < plan.axes.size())
-        return std::string(kindPath); // each pair of bars then differs only in overlap
-    std::string field;
-    for (const SweepAxis& axis : plan.axes)
-        if (axis.path != kindPath && axis.path != runKindPath)
-            field = axis.path;
-    if (placeOf(plan, "cluster.workers") < plan.axes.size())
-        return "cluster.workers";
-    return field.empty() && !plan.axes.empty() ? plan.axes.front().path : field;
-}
-
-std::string usualAgainst(const SweepPlan& plan, const std::string& result) {
-    const bool drawsCurves = plan.study == lossCurvesSweep || plan.study == accuracyCurvesSweep;
-    return drawsCurves && isQuality(result) ? clusterTimeColumn : usualField(plan);
-}
-
-bool offersEquations(const SweepPlan& plan, const std::string& result, const std::string& against) {
-    return showsPublishedEquations(plan) && against == "cluster.workers" && plan.axes.size() == 2
-        && placeOf(plan, against) < 2 && placeOf(plan, runKindPath) == 2
-        && (result == "whole_epoch_s" || result == "samples_per_s");
-}
-
-std::string usualResult(const SweepPlan& plan) {
-    const bool learns = !plan.simulate || plan.train;
-    if (!supports(plan.base, Capability::Epochs))
-        return leadingTimeColumn(plan.base);
-    if (const BuiltInSweep* sweep = builtInSweepOf(plan); sweep && !sweep->result.empty())
-        return std::string(sweep->result);
-    if (plan.target)
-        return targetTimeColumn;
-    return usualField(plan) == "cluster.workers" || !learns || plan.shapesLinks ? "whole_epoch_s"
-                                                                                : "test_accuracy";
-}
-
-const std::vector<std::string>& sweepResultColumns() {
-    static const std::vector<std::string> columns{"whole_epoch_s", "samples_per_s", "test_accuracy",
-        "test_loss", "train_loss", "wait_s", "compute_s", "exposed_communication_s", speedupColumn,
-        "step_s", workerSpeedupColumn, lateStreakColumn, stalenessColumn, "tokens_per_s",
-        neverAppliedColumn, driftColumn, targetRoundsColumn, targetTimeColumn, "idle_share"};
-    return columns;
-}
-
-static QString whySweepChartIsEmpty(
+QString whySweepChartIsEmpty(
     const SweepResults& results, const std::string& result, const std::string& against) {
-    QString text = isQuality(result) || isQuality(against)
+    QString text = isQualityColumn(result) || isQualityColumn(against)
         ? SweepChartText::tr("This chart needs training results. Run the sweep with real "
                              "processes, or select \"with real training\".")
         : SweepChartText::tr("The chart appears after the first run.");
     const auto lacks = [&](std::string_view path) {
-        return placeOf(results.plan, path) == results.plan.axes.size();
+        return axisIndex(results.plan, path) == results.plan.axes.size();
     };
     if (result == speedupColumn && lacks(kindPath) && lacks("cluster.workers"))
         text = SweepChartText::tr("A speed-up needs a sweep over architectures or workers.");
@@ -607,15 +549,17 @@ static QString whySweepChartIsEmpty(
             ? SweepChartText::tr("No configuration has reached the target with every seed.")
             : SweepChartText::tr("This sweep has no target.");
     for (const std::string& column : {result, against})
-        if (!hasSweepColumn(results.plan.base, column) && !isQuality(column)
+        if (!hasSweepColumn(results.plan.base, column) && !isQualityColumn(column)
             && std::ranges::none_of(results.means,
                 [&](const SweepMean& mean) { return mean.estimates.contains(column); }))
             text = SweepChartText::tr("This workload does not have this result.");
-    if ((isQuality(result) || isQuality(against))
+    if ((isQualityColumn(result) || isQualityColumn(against))
         && !supports(results.plan.base, Capability::Training))
         text = lackText(results.plan.base, Capability::Training);
     return text;
 }
+
+} // namespace
 
 Figure sweepChart(const SweepResults& results, const std::string& result,
     const std::string& against, bool withEquations) {
@@ -658,12 +602,12 @@ Figure sweepChart(const SweepResults& results, const std::string& result,
     }
     // Bars start at zero, which would hide a difference of two points of accuracy.
     figure.columns = series.isCategorical()
-        && !(isQuality(result) && results.plan.study == accuracyPaperSweep);
+        && !(isQualityColumn(result) && results.plan.study == accuracyPaperSweep);
     if (groupedBy(results.plan, against).empty())
         for (FigureSeries& only : figure.series)
             only.endLabel.clear(); // the axis or the caption names it
     figure.y = fittedAxis(
-        figure.series, Qt::Vertical, {.fromZero = !isQuality(result) || figure.columns});
+        figure.series, Qt::Vertical, {.fromZero = !isQualityColumn(result) || figure.columns});
     if (figure.x.panels.isEmpty())
         addIdealScaling(figure, series);
     figure.x.title = sweepColumnTitle(against);
@@ -678,10 +622,10 @@ Figure sweepChart(const SweepResults& results, const std::string& result,
                            .arg(nameInSentence(sweepColumnName(against)));
     }
     if (const SweepPlan& plan = results.plan;
-        result == speedupColumn && !baseline && placeOf(plan, kindPath) < plan.axes.size())
+        result == speedupColumn && !baseline && axisIndex(plan, kindPath) < plan.axes.size())
         figure.y.title = SweepChartText::tr("Speed-up over %1")
                              .arg(sweepValueText(std::string(kindPath),
-                                 plan.axes[placeOf(plan, kindPath)].values.front()));
+                                 plan.axes[axisIndex(plan, kindPath)].values.front()));
     explainMarks(figure, results);
     describeSweep(figure, results, result, against);
     return figure;

@@ -3,6 +3,7 @@
 
 #include "engine/results/metric_table.h"
 #include "views/figure/chart_panel.h"
+#include "views/sweep/sweep_axes.h"
 #include "views/sweep/sweep_words.h"
 #include "views/widgets/plain_label.h"
 

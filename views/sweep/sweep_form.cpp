@@ -10,6 +10,7 @@
 #include "engine/words/fault_text.h"
 #include "views/figure/figure_frame.h"
 #include "views/sweep/study_conditions.h"
+#include "views/sweep/sweep_axes.h"
 #include "views/sweep/sweep_words.h"
 #include "views/widgets/plain_label.h"
 

@@ -7,6 +7,7 @@
 #include "views/figure/figure_markers.h"
 #include "views/figure/line_style.h"
 #include "views/figure/log_axis.h"
+#include "views/sweep/sweep_axes.h"
 #include "views/sweep/sweep_results.h"
 #include "views/sweep/sweep_words.h"
 

@@ -2,6 +2,7 @@
 // What the marks of a study's chart mean: in its legend, and in words for the text around it.
 #include "engine/sweep/paper_sweeps.h"
 #include "engine/words/catalog_words.h"
+#include "views/sweep/sweep_axes.h"
 #include "views/sweep/sweep_results.h"
 #include "views/sweep/sweep_words.h"
 

@@ -54,19 +54,12 @@ SweepResults sweepResultsOfFigure(const std::string& path);
 /// Means of one column by the first varied field (rows) and all others (columns): the map of a
 /// grid.
 Figure sweepMap(const SweepResults& results, const std::string& column);
-/// The results that a chart can show: columns of SweepMean::estimates.
-const std::vector<std::string>& sweepResultColumns();
 /// Means of a result against a varied field or against another result, with their 95 % intervals;
 /// a series for each combination of the other fields (against a result: for each architecture, or
 /// value of the first field). Hue is the architecture, the filling of a marker the kind of run.
 /// Times of epochs have the model's curve. A field that is not numeric gets bars.
 Figure sweepChart(const SweepResults& results, const std::string& result,
     const std::string& against, bool withEquations = false);
-/// Whether `withEquations` adds the published equations to that chart. Each line then gets a panel,
-/// because in one plot they would hide each other.
-bool offersEquations(const SweepPlan& plan, const std::string& result, const std::string& against);
-/// With one of these for `against`, sweepChart() gives learning curves.
-inline constexpr const char *clusterTimeColumn = "cluster_time", *epochsColumn = "epochs_trained";
 Figure sweepLearningCurves(
     const SweepResults& results, const std::string& result, const std::string& against);
 /// Adds the legend of sweepChart(), and notes on what its points and lines are.
@@ -75,12 +68,6 @@ void explainMarks(Figure& figure, const SweepResults& results);
 void explainSeeds(Figure& figure, const SweepResults& results);
 /// How the marks of simulated, emulated and measured runs are filled.
 MarkerFilling fillingOfKind(std::string_view kind);
-/// What a chart shows until somebody chooses: along x workers, else the last number; upwards the
-/// time of an epoch, or accuracy where workers are not varied.
-std::string usualField(const SweepPlan& plan);
-std::string usualResult(const SweepPlan& plan);
-/// usualField(), or the cluster time for the learning curves of a paper.
-std::string usualAgainst(const SweepPlan& plan, const std::string& result);
 /// Test accuracy against the time of an epoch; loss where there is no accuracy.
 Figure speedAccuracyFigure(const SweepResults& results);
 /// The finished runs, for a figure's file.

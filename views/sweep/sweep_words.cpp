@@ -19,6 +19,7 @@
 #include "engine/sweep/sweep_input.h"
 #include "engine/sweep/sweep_speedup.h"
 #include "engine/sweep/sweep_table.h"
+#include "views/sweep/sweep_axes.h"
 #include "views/sweep/sweep_results.h"
 #include <QCoreApplication>
 #include <QLocale>
@@ -73,7 +74,7 @@ constexpr std::array<ResultColumn, 21> resultColumns{{
     {driftColumn, QT_TRANSLATE_NOOP("SweepText", "Largest drift / published bound"), ""},
     {targetRoundsColumn, QT_TRANSLATE_NOOP("SweepText", "Rounds to the target"), ""},
     {targetTimeColumn, QT_TRANSLATE_NOOP("SweepText", "Time to the target"), "s"},
-    {"idle_share", QT_TRANSLATE_NOOP("SweepText", "Idle share"), "%", 100},
+    {idleShareColumn, QT_TRANSLATE_NOOP("SweepText", "Idle share"), "%", 100},
 }};
 const ResultColumn* resultColumn(const std::string& column) {
     const auto found = std::ranges::find_if(

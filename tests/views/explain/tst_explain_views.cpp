@@ -10,6 +10,7 @@
 #include "views/report/report_writer.h"
 #include "views/session/measurements.h"
 #include "views/sweep/study_answers.h"
+#include "views/sweep/sweep_axes.h"
 #include "views/sweep/sweep_form.h"
 #include "views/sweep/sweep_results.h"
 #include "views/sweep/sweep_runner.h"

@@ -1,0 +1,71 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "views/sweep/sweep_axes.h"
+
+#include "engine/results/metric_table.h"
+#include "engine/scenario/workload.h"
+#include "engine/sweep/paper_sweeps.h"
+#include "engine/sweep/sweep_speedup.h"
+#include "engine/sweep/sweep_table.h"
+
+#include <algorithm>
+
+namespace ringside {
+
+namespace {
+
+/// The built-in sweep that a plan was made from, or null.
+const BuiltInSweep* builtInSweepOf(const SweepPlan& plan) {
+    const auto found = std::ranges::find(builtInSweeps(), plan.study, &BuiltInSweep::name);
+    return found == builtInSweeps().end() ? nullptr : &*found;
+}
+
+} // namespace
+
+bool isQualityColumn(const std::string& column) {
+    return column.starts_with("test_") || column.starts_with("train_");
+}
+
+std::string usualField(const SweepPlan& plan) {
+    if (plan.study == overlapPaperSweep && axisIndex(plan, kindPath) < plan.axes.size())
+        return std::string(kindPath); // each pair of bars then differs only in overlap
+    std::string field;
+    for (const SweepAxis& axis : plan.axes)
+        if (axis.path != kindPath && axis.path != runKindPath)
+            field = axis.path;
+    if (axisIndex(plan, "cluster.workers") < plan.axes.size())
+        return "cluster.workers";
+    return field.empty() && !plan.axes.empty() ? plan.axes.front().path : field;
+}
+
+std::string usualAgainst(const SweepPlan& plan, const std::string& result) {
+    const bool drawsCurves = plan.study == lossCurvesSweep || plan.study == accuracyCurvesSweep;
+    return drawsCurves && isQualityColumn(result) ? clusterTimeColumn : usualField(plan);
+}
+
+bool offersEquations(const SweepPlan& plan, const std::string& result, const std::string& against) {
+    return showsPublishedEquations(plan) && against == "cluster.workers" && plan.axes.size() == 2
+        && axisIndex(plan, against) < 2 && axisIndex(plan, runKindPath) == 2
+        && (result == "whole_epoch_s" || result == "samples_per_s");
+}
+
+std::string usualResult(const SweepPlan& plan) {
+    const bool learns = !plan.simulate || plan.train;
+    if (!supports(plan.base, Capability::Epochs))
+        return leadingTimeColumn(plan.base);
+    if (const BuiltInSweep* sweep = builtInSweepOf(plan); sweep && !sweep->result.empty())
+        return std::string(sweep->result);
+    if (plan.target)
+        return targetTimeColumn;
+    return usualField(plan) == "cluster.workers" || !learns || plan.shapesLinks ? "whole_epoch_s"
+                                                                                : "test_accuracy";
+}
+
+const std::vector<std::string>& sweepResultColumns() {
+    static const std::vector<std::string> columns{"whole_epoch_s", "samples_per_s", "test_accuracy",
+        "test_loss", "train_loss", "wait_s", "compute_s", "exposed_communication_s", speedupColumn,
+        "step_s", workerSpeedupColumn, lateStreakColumn, stalenessColumn, "tokens_per_s",
+        neverAppliedColumn, driftColumn, targetRoundsColumn, targetTimeColumn, idleShareColumn};
+    return columns;
+}
+
+} // namespace ringside
