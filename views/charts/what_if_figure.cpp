@@ -244,7 +244,7 @@ void WhatIfFigureBuilder::fitY() {
                 high = std::max({high, value + half, series.bandHigh.value(index)});
             }
     const bool isShare = isShareResult(m_result);
-    const bool isLogarithmic = needsLogarithmicAxis(m_result, low, high);
+    const bool isLogarithmic = needsLogScale(curveValuesOf(m_result), low, high);
     const auto [unit, scale] = plottedUnit(
         m_result, m_data.own.scenario, isLogarithmic ? std::sqrt(low * high) : high, isLogarithmic);
     const double headroom = m_missed.empty() ? 1 : 1.2;

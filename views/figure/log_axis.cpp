@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/figure/log_axis.h"
 
+#include "views/portable/figure/axis_scale.h"
+
 #include <QCoreApplication>
 
 #include <algorithm>
@@ -91,16 +93,16 @@ Figure withLogY(Figure figure) {
 
 bool needsLogY(const Figure& figure) {
     const PositiveRange range = positiveRange(figure);
-    return range.high / 4 > range.low;
+    return needsLogScale(CurveValues::EpochTimes, range.low, range.high);
 }
 
 Figure withLogYIfDiverging(Figure figure) {
-    constexpr double maxGrowth = 100;
     double first = std::numeric_limits<double>::max();
     for (const FigureSeries& series : figure.series)
         if (!series.points.isEmpty() && series.architecture)
             first = std::min(first, series.points.first().y());
-    return positiveRange(figure).high / maxGrowth > first ? withLogY(figure) : figure;
+    return needsLogScale(CurveValues::Losses, first, positiveRange(figure).high) ? withLogY(figure)
+                                                                                 : figure;
 }
 
 bool isZeroPosition(double position) {

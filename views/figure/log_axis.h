@@ -14,7 +14,7 @@ QString whyNoLogY(const Figure&);
 /// With a logarithmic y axis, for painting. A note says if values of zero or less are left out.
 Figure withLogY(Figure);
 
-/// Whether a linear axis would crowd the smallest values into its lowest quarter.
+/// needsLogScale() for a figure of epoch times.
 bool needsLogY(const Figure&);
 
 /// withLogY() if a loss has grown so much that a linear axis would show only its last value.

@@ -55,10 +55,11 @@ PlotScale resultScale(const WhatIfCurves& curves, std::optional<double> limit) {
     const bool isMemory = curves.result == WhatIfResult::Memory;
     const double unit
         = isMemory && supports(curves.own.scenario, Capability::GpuCosts) ? gibibyte : 1;
-    // The default chart is linear, as on the Run tab.
+    // The default chart is linear.
     const bool isRunChart
         = curves.axis == Slider::Workers && supports(curves.own.scenario, Capability::Training);
-    const bool isLogarithmic = !isRunChart && needsLogarithmicAxis(curves.result, low, high);
+    const bool isLogarithmic
+        = !isRunChart && needsLogScale(curveValuesOf(curves.result), low, high);
     FigureAxis axis
         = isLogarithmic ? powerAxis(low / unit, high / unit, 10, 5) : niceAxis(0, high / unit, 4);
     axis.seconds = isTimeResult(curves.result) ? 1 : 0;

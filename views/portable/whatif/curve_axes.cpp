@@ -24,8 +24,8 @@ bool isShareResult(WhatIfResult result) {
     return result == WhatIfResult::Efficiency || result == WhatIfResult::IdleShare;
 }
 
-bool needsLogarithmicAxis(WhatIfResult result, double low, double high) {
-    return !isShareResult(result) && high > 10 * low;
+CurveValues curveValuesOf(WhatIfResult result) {
+    return isShareResult(result) ? CurveValues::Shares : CurveValues::Results;
 }
 
 } // namespace ringside

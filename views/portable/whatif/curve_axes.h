@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "views/portable/figure/axis_scale.h"
 #include "views/portable/figure/figure_axis.h"
 #include "views/portable/whatif/what_if_question.h"
 
@@ -11,7 +12,6 @@ FigureAxis sliderAxis(Slider, double low, double high, int ticks);
 
 bool isTimeResult(WhatIfResult);
 bool isShareResult(WhatIfResult);
-/// Crossings are lost near the bottom of a linear axis that spans more than a factor of ten.
-bool needsLogarithmicAxis(WhatIfResult, double low, double high);
+CurveValues curveValuesOf(WhatIfResult);
 
 } // namespace ringside
