@@ -67,7 +67,7 @@ private slots:
                 {"steps=10k", "training.steps=10000"}, {"steps=1,000 steps", "training.steps=1000"},
                 {"Batch-Size=32", "training.batch=32"}, {"model.layers=196-32-10", layers},
                 {"layers=196, 32, 10", layers}, {"layers=(196,32,10)", layers},
-                {"cluster.emulate=False", "cluster.emulate=false"},
+                {"layers=[196 32 10]", layers}, {"cluster.emulate=False", "cluster.emulate=false"},
                 {"emulate=off", "cluster.emulate=false"},
                 {"overlap=yes", "architecture.overlap=within_step"},
                 {"steps=None", "training.steps=null"}, {"stragglers=none", "cluster.stragglers=[]"},
@@ -95,6 +95,9 @@ private slots:
                  {"training.optimizer=rmsprop", "sgd, adam and adamw"},
                  {"cluster.latency_ms=5", "value is in s"},
                  {"cluster.bandwith=1G", "bandwidth_bits_per_s"},
+                 {"layers=[196,32,10", "lacks a closing ]"},
+                 {"layers=196,32,10]", "lacks an opening ["},
+                 {"stragglers=[{kind: fixed, worker: 1]", "lacks a closing }"},
                  {"cluster.compute.cv=1", "log-normal"}})
             QVERIFY2(errorOf([text = typed] { withSetting({}, text); }).contains(cause), typed);
         for (const char* typed : {"architecture.kind=pipeline", "model.loss=mae", "training.clip=1",

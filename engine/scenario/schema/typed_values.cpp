@@ -54,9 +54,12 @@ void normalizeText(json& value, const FieldSchema& field) {
         value = withHomeExpanded(value.get<std::string>());
 }
 
-/// "196-32-10" as a list of strings; unchanged if it has no separator.
+/// "196-32-10" or [196 32 10] as a list of strings; unchanged if it has no separator.
 void splitLayers(json& value) {
-    const std::string text = withPlainSymbols(value.get<std::string>());
+    const json& typed = value.is_array() && value.size() == 1 ? value.front() : value;
+    if (!typed.is_string())
+        return;
+    const std::string text = withPlainSymbols(typed.get<std::string>());
     for (const std::string_view separator : {",", ";", "->", "\u2192", "-", "x", " "})
         if (text.size() <= 1000 && text.find(separator) != text.npos) {
             value = splitAt(text, separator);
@@ -232,6 +235,14 @@ json parseTypedText(const FieldSchema* field, std::string_view text) {
     return value.is_discarded() ? json(text) : value;
 }
 
+void requirePairedBrackets(const std::string& path, std::string_view text) {
+    for (const std::string_view pair : {"{}", "[]", "()"})
+        if (const auto open = std::ranges::count(text, pair[0]) - std::ranges::count(text, pair[1]))
+            throw ScenarioError(path,
+                shortText(json(text)) + (open > 0 ? " lacks a closing " : " lacks an opening ")
+                    + pair[open > 0 ? 1 : 0]);
+}
+
 } // namespace
 
 void normalizeValue(json& value, const std::string& path, std::vector<Fault>& errors) {
@@ -242,7 +253,7 @@ void normalizeValue(json& value, const std::string& path, std::vector<Fault>& er
         return;
     if (field->type == SettingType::Text)
         return normalizeText(value, *field);
-    if (isListedIn(path, "model.layers architecture.stage_layers") && value.is_string())
+    if (isListedIn(path, "model.layers architecture.stage_layers"))
         splitLayers(value);
     if (value.is_array()) {
         for (std::size_t i = 0; i < value.size(); ++i)
@@ -272,8 +283,11 @@ TypedSetting typedSetting(std::string_view path, std::string_view text) {
         throw ScenarioError(shortName(std::string(path)), "is too long or too deeply nested");
     std::vector<Fault> errors;
     TypedSetting typed;
-    typed.value = parseTypedText(fieldSchema(canonicalFieldPath(path)), text);
+    const FieldSchema* field = fieldSchema(canonicalFieldPath(path));
+    typed.value = parseTypedText(field, text);
     typed.path = resolvePath(std::string(path), typed.value, errors);
+    if (field && field->type == SettingType::List && typed.value.is_string())
+        requirePairedBrackets(typed.path, text);
     normalizeValue(typed.value, typed.path, errors);
     if (!errors.empty())
         throw ScenarioError(std::move(errors));
