@@ -200,6 +200,11 @@ ChartPanel& ChartColumn::upToDate(ChartKind kind) {
     return *m_panels[kind];
 }
 
+Figure ChartColumn::figure(ChartKind kind) {
+    return panel(kind) ? upToDate(kind).whole()
+                       : makeFigure(kind, m_results, drawingChoice(), PanelSize::Normal).whole;
+}
+
 void ChartColumn::exportCurrent() {
     emit exportWanted(current(), upToDate(current()).whole());
 }

@@ -40,6 +40,8 @@ public:
     ChartPanel* panel(ChartKind kind) const; ///< null = closed
     /// An open panel, redrawn first if it was out of view.
     ChartPanel& upToDate(ChartKind kind);
+    /// The whole figure of a chart, which need not be open.
+    Figure figure(ChartKind kind);
     /// Adds or removes a tab. The workload's own charts are always open.
     void setOpen(ChartKind kind, bool open);
     /// Opens a chart, and selects its tab.

@@ -103,9 +103,11 @@ void Exports::collectCharts() {
     m_hasNewData = false;
     const Tab tab = m_bench.tabs->current();
     for (const ChartInfo& info : tab == Tab::Run ? allCharts() : std::span<const ChartInfo>())
-        if (m_charts->panel(info.kind))
+        if (m_charts->panel(info.kind)
+            || (info.scope == ChartScope::OneStep
+                && info.isWorthOffering(m_bench.session.scenario())))
             m_offered.insert(info.kind == m_charts->current() ? m_offered.begin() : m_offered.end(),
-                runChart(info.kind, m_charts->upToDate(info.kind).whole()));
+                runChart(info.kind, m_charts->figure(info.kind)));
     if (const auto own = m_bench.figureProviders.find(tab); own != m_bench.figureProviders.end())
         for (const Figure& figure : own->second()) {
             // A title identifies a chart in the forms. Visible charts come first.

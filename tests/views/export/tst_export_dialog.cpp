@@ -230,6 +230,20 @@ private slots:
         QVERIFY(contents("late.svg").contains("compare-timelines"));
     }
 
+    void offersTheScheduleOfAPipelineUnasked() {
+        m_window.tabs().select(Tab::Run);
+        Session& session = m_window.session();
+        QTRY_VERIFY(session.state() == SessionState::Idle);
+        Scenario pipeline = scenarioFromJson(
+            std::ranges::find(builtInScenarios(), "pipeline", &BuiltInScenario::name)->text);
+        pipeline.training.steps = 3;
+        session.setScenario(pipeline);
+        session.start();
+        QTRY_VERIFY(session.state() == SessionState::Idle && session.store().rounds().size() == 3);
+        QTRY_VERIFY(open(ExportKind::Chart) && selectChart("Pipeline schedule"));
+        QVERIFY(selectChart("Memory over time"));
+    }
+
     /// The later steps can then be chosen, and the current choice stays.
     void updatesChartsWhenTheRunFinishes() {
         m_window.tabs().select(Tab::Run);
