@@ -38,6 +38,28 @@ class PanelExports(Case):
                                               2).stderr)
         self.assertIn("from its run file", self.cli("export t.svg --to again.png", 3).stderr)
 
+    def test_the_timelines_legend_names_only_what_is_drawn(self):
+        def marks(options):
+            self.cli(f"export {options} --what chart:timeline --to t.svg")
+            texts = re.findall(r">([^<>]+)</text>", (self.folder / "t.svg").read_text())
+            return set(texts) & {"straggler", "overlapped sending", "message", "heights: shares of the time"}
+
+        self.cli("simulate first-run --set steps=60 --record ring.ringside")
+        self.cli(f"simulate first-run --set steps=20 --architecture eager-solo --set {STRAGGLER} "
+                 "--record solo.ringside")
+        self.assertEqual(marks("ring.ringside --rounds 2..6 --size 85mm"), set())
+        self.assertEqual(marks("ring.ringside --rounds 2 --size 178mm"), {"message"})
+        self.assertEqual(marks("ring.ringside --rounds 1..60 --size 85mm"), {"heights: shares of the time"})
+        self.assertEqual(marks("ring.ringside solo.ringside --rounds 2..6 --size 85mm"),
+                         {"straggler", "overlapped sending"})
+
+    def test_an_interleaved_schedule_keeps_its_numbers_in_one_column(self):
+        self.cli("simulate pipeline --set steps=2 --set schedule=interleaved --record p.ringside")
+        self.cli("export p.ringside --what chart:schedule --size 85mm --to s.svg")
+        texts = re.findall(r">([^<>]+)</text>", (self.folder / "s.svg").read_text())
+        self.assertEqual(texts.count("7"), 4 * 2 * 2)  # workers, virtual stages, passes
+        self.assertIn("underlined: second virtual stage", texts)
+
     def test_the_matrix_has_the_contributions_of_its_rounds(self):
         result = self.json(f"simulate first-run --architecture eager-solo --set steps=12 --set {STRAGGLER} "
                            "--record solo.ringside")

@@ -117,9 +117,13 @@ Figure laneFigure(
             addToLegend(figure.legend, key.name, fills[static_cast<std::size_t>(key.shade)]);
         remark = diagram.remark.isEmpty() ? remark : diagram.remark;
     }
-    if (!remark.isEmpty())
+    if (std::ranges::any_of(figure.bars.spans, &FigureSpan::underlined)) {
+        figure.legend.push_back(
+            {.word = remark, .fill = BarFill::Empty, .letter = QStringLiteral("_")});
+    } else if (!remark.isEmpty()) {
         figure.legend.push_back({remark});
-    figure.note = remark;
+        figure.note = remark;
+    }
     figure.x = niceAxis(0, seconds * perSecond, 8);
     figure.x.high = seconds * perSecond;
     figure.x.seconds = 1 / perSecond;
@@ -144,9 +148,12 @@ Figure scheduleFigure(std::span<const RunStore* const> runs, std::optional<Step>
             "Start a run with pipeline or tensor parallelism to see the passes of a step.");
         return figure;
     }
-    figure.legend.push_back({.word
-        = gridOf(first).stages > 1 ? StepFigureText::tr("idle") : StepFigureText::tr("waiting"),
-        .fill = BarFill::Waiting});
+    const auto underline
+        = std::ranges::find(figure.legend, std::optional(BarFill::Empty), &FigureLegend::fill);
+    figure.legend.insert(underline,
+        {.word
+            = gridOf(first).stages > 1 ? StepFigureText::tr("idle") : StepFigureText::tr("waiting"),
+            .fill = BarFill::Waiting});
     if (gridOf(first).stages == 1)
         figure.title = StepFigureText::tr("Passes of a step");
     figure.subtitle = stepText(runs, step);

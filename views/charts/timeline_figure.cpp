@@ -72,6 +72,27 @@ public:
         return height;
     }
 
+    std::vector<FigureLegend> legend(double width) const override {
+        std::vector<TimelineMarks> marks;
+        marks.reserve(m_runs.size());
+        for (const TimelineExcerpt& run : m_runs)
+            marks.push_back(run.picture.marks(width, {run.begin.seconds(), run.end.seconds()}));
+        const auto has
+            = [&](bool TimelineMarks::*mark) { return std::ranges::count(marks, true, mark) > 0; };
+        std::vector<FigureLegend> entries;
+        if (has(&TimelineMarks::overlappedSending))
+            entries.push_back(
+                {.word = StageText::tr("overlapped sending"), .fill = BarFill::OverlappedSending});
+        if (has(&TimelineMarks::straggler))
+            entries.push_back(
+                {.word = TimelineFigureText::tr("straggler"), .fill = BarFill::Straggler});
+        if (has(&TimelineMarks::messageLines))
+            entries.push_back({.word = TimelineFigureText::tr("message"), .line = Qt::SolidLine});
+        if (has(&TimelineMarks::shares))
+            entries.push_back({TimelineFigureText::tr("heights: shares of the time")});
+        return entries;
+    }
+
     FigureTable table(const QStringList& names) const override {
         if (m_runs.size() > 1)
             return jointTable(names);
@@ -156,11 +177,7 @@ std::vector<FigureLegend> timelineLegend(const std::vector<TimelineExcerpt>& run
             sending = StageText::tr("sending (server: also receiving)");
     return {{.word = activityWord(Activity::Computing), .fill = BarFill::Computing},
         {.word = sending, .fill = BarFill::Sending},
-        {.word = activityWord(Activity::Waiting), .fill = BarFill::Waiting},
-        {.word = TimelineFigureText::tr(
-             "a blue band under a computation is sending, and messages are lines between lanes if "
-             "there is room; "
-             "where states change too fast to be drawn, a lane shows their shares")}};
+        {.word = activityWord(Activity::Waiting), .fill = BarFill::Waiting}};
 }
 
 } // namespace

@@ -77,6 +77,8 @@ enum class BarFill {
     WeightGradient,
     SendingPale, ///< two tints of the sending colour
     SendingMedium,
+    Straggler, ///< only in the legend of a picture, like the next one
+    OverlappedSending,
 };
 
 /// The pieces of one meaning, one in each row.

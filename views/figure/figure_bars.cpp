@@ -198,6 +198,7 @@ QColor barColour(BarFill fill, const Theme& theme, const QColor& hue) {
     case BarFill::WaitBarrier:
         return blend(waiting, brown, 0.52F);
     case BarFill::Computing:
+    case BarFill::OverlappedSending:
         return computing;
     case BarFill::Forward:
         return colorOf(Ink::Forward, theme);
@@ -209,6 +210,8 @@ QColor barColour(BarFill fill, const Theme& theme, const QColor& hue) {
         return blend(theme.fill(NodeState::Send), Qt::white, 0.72F);
     case BarFill::SendingMedium:
         return blend(theme.fill(NodeState::Send), Qt::white, 0.38F);
+    case BarFill::Straggler:
+        return stragglerColour(theme);
     case BarFill::Solid:
         return theme.ink;
     case BarFill::Hue:
@@ -233,6 +236,9 @@ QColor paintBarPiece(QPainter& painter, const QRectF& box, BarFill fill, const F
         painter.setBrush(Qt::NoBrush);
         painter.drawRect(box);
     }
+    if (fill == BarFill::OverlappedSending)
+        painter.fillRect(
+            box.adjusted(0, 0.6 * box.height(), 0, 0), colourIn(chart, BarFill::Sending));
     return colour;
 }
 

@@ -6,6 +6,7 @@
 #include "views/figure/figure_columns.h"
 #include "views/figure/figure_frame.h"
 #include "views/figure/figure_overlay.h"
+#include "views/figure/figure_picture.h"
 #include "views/figure/figure_points.h"
 #include "views/figure/line_style.h"
 
@@ -188,6 +189,9 @@ std::vector<LegendItem> legendItems(const FigureChart& chart) {
             if (!name.isEmpty() && isOfOneSeries(entry) && !item.entry.word.contains(name))
                 item.entry.word = QStringLiteral("%1, %2").arg(name, item.entry.word);
         }
+    if (figure.picture)
+        for (const FigureLegend& entry : figure.picture->legend(chart.plotSize().width()))
+            items.push_back(styleItem(chart, entry));
     std::ranges::stable_partition(
         items, [](const LegendItem& item) { return symbolWidthOf(item) > 0; });
     if (chart.standalone() && !figure.matrix.rows.isEmpty() && figure.title.isEmpty())

@@ -19,6 +19,8 @@ public:
         const QStringList& names) const = 0;
     /// In pixels, for text that is 11 pixels high.
     virtual double preferredHeight() const = 0;
+    /// The marks that it draws at this width, besides those of Figure::legend.
+    virtual std::vector<FigureLegend> legend(double /*width*/) const { return {}; }
     virtual FigureTable table(const QStringList& names) const = 0;
     /// See figureResult().
     virtual QString result(const QStringList& names) const = 0;

@@ -41,17 +41,24 @@ void paintSpanLabel(QPainter& painter, const FigureChart& chart, const FigureSpa
         painter.fillRect(QRectF(box.left() + 0.15 * box.width(), box.bottom() - 0.2 * line,
                              0.7 * box.width(), 0.1 * line),
             ink);
-    for (const double size : {1.0, 0.85, 0.7}) {
+    constexpr double smallestSize = 0.7, narrowestStretch = 0.7;
+    for (const double size : {1.0, 0.85, smallestSize}) {
         QFont font = chart.textFont();
         font.setPixelSize(std::max(1, int(std::lround(size * line))));
         const QFontMetricsF metrics(font);
         const double width = metrics.horizontalAdvance(span.label);
-        if (width > box.width() || metrics.capHeight() + 0.35 * line > box.height())
+        const double stretch = std::min(1.0, box.width() / width);
+        if (stretch < (size > smallestSize ? 1 : narrowestStretch)
+            || metrics.capHeight() + 0.35 * line > box.height())
             continue;
+        painter.save();
         painter.setFont(font);
         painter.setPen(ink);
-        const double lift = span.underlined ? 0.07 * line : 0;
-        return drawTextAt(painter, box.center() - QPointF(width / 2, lift), span.label);
+        painter.translate(box.center());
+        painter.scale(stretch, 1);
+        drawTextAt(painter, {-width / 2, span.underlined ? -0.07 * line : 0}, span.label);
+        painter.restore();
+        return;
     }
 }
 

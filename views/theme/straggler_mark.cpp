@@ -5,13 +5,17 @@
 
 namespace ringside {
 
+QColor stragglerColour(const Theme& theme) {
+    return theme.legible(theme.culprit, 4.5);
+}
+
 void paintRowName(QPainter& painter, const QRectF& rect, const QString& name, bool straggler,
     const Theme& theme) {
     if (straggler) {
         const QFontMetricsF metrics(painter.font());
         const double height = metrics.capHeight() * 1.6;
         painter.setPen(Qt::NoPen);
-        painter.setBrush(theme.legible(theme.culprit, 4.5));
+        painter.setBrush(stragglerColour(theme));
         painter.drawRoundedRect(QRectF(rect.left() - 3, rect.center().y() - height / 2,
                                     metrics.horizontalAdvance(name) + 6, height),
             3, 3);

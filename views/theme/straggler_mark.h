@@ -7,6 +7,9 @@
 
 namespace ringside {
 
+/// The fill of a straggler's label.
+QColor stragglerColour(const Theme& theme);
+
 /// Draws the name of a row, left-aligned in `rect`, in the painter's font. A straggler's name is
 /// inverted on a filled label, so that it stands out without colour too.
 void paintRowName(

@@ -28,16 +28,21 @@ QLineF partWithin(const QLineF& line, const QRectF& plot) {
 
 } // namespace
 
-/// Over the lanes, whose colours shine through.
-void TimelinePainter::paintMessages(QPainter& painter, const TimelineScene& scene) const {
+std::vector<MessageLine> TimelinePainter::shownMessageLines(const TimelineScene& scene) const {
     const auto place = [&](Time moment) { return x(scene, moment); };
     const auto stepAt
         = [&](double position) { return scene.axis.roundAt(scene.axis.timeAt(position)); };
-    const std::vector<MessageLine> lines = !scene.messages.empty()
+    return !scene.messages.empty()
             && showsMessageLines(
                 m_layout, stepAt(scene.range.to - 1e-9) - stepAt(scene.range.from + 1e-9))
         ? messageLines(scene.messages, m_layout, place)
         : std::vector<MessageLine>();
+}
+
+/// Over the lanes, whose colours shine through.
+void TimelinePainter::paintMessages(QPainter& painter, const TimelineScene& scene) const {
+    const auto place = [&](Time moment) { return x(scene, moment); };
+    const std::vector<MessageLine> lines = shownMessageLines(scene);
     painter.save();
     painter.setClipRect(m_layout.plot);
     QColor ink = m_theme.text;

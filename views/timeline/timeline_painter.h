@@ -5,6 +5,7 @@
 #include "views/portable/theme/theme.h"
 #include "views/theme/fill_painter.h"
 #include "views/timeline/lane_boxes.h"
+#include "views/timeline/message_lines.h"
 #include "views/timeline/step_details.h"
 #include "views/timeline/timeline_layout.h"
 #include "views/timeline/wait_finder.h"
@@ -66,6 +67,8 @@ public:
     void paintPlayhead(QPainter&, double x) const;
 
     double x(const TimelineScene&, Time) const;
+    /// The messages that are drawn as lines between lanes.
+    std::vector<MessageLine> shownMessageLines(const TimelineScene&) const;
 
 private:
     /// A box in the colour of `state`, and its meaning.

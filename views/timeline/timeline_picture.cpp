@@ -60,27 +60,51 @@ double TimelinePicture::preferredHeight() const {
     return labelsAndAxis + std::clamp(18.0 * m_lanes.nodes(), minLanes, maxLanes);
 }
 
-void TimelinePicture::paint(QPainter& painter, const QRectF& area, const Theme& theme,
-    const QFont& font, AxisRange range, std::optional<Time> playhead) const {
-    const std::size_t first = m_axis.roundAt(Time::fromSeconds(range.from + 1e-9)),
-                      last = m_axis.roundAt(Time::fromSeconds(range.to - 1e-9));
-    constexpr double minStepWidth = 3; // in which sending during computation can be seen
+TimelineLayout TimelinePicture::layoutIn(const QRectF& area) const {
     TimelineLayout layout = layoutTimeline(area + panelFrame, m_lanes.nodes());
     if (layout.nameColumns > 1) { // a picture has no margin for further columns of names
         constexpr double nameHeight = 12;
         layout.labelEvery = int(std::bit_ceil(unsigned(std::ceil(nameHeight / layout.pitch))));
     }
-    const std::vector<WaitInterval> noWaits;
+    return layout;
+}
+
+TimelineScene TimelinePicture::sceneOf(const TimelineLayout& layout, AxisRange range) const {
+    const std::size_t first = m_axis.roundAt(Time::fromSeconds(range.from + 1e-9)),
+                      last = m_axis.roundAt(Time::fromSeconds(range.to - 1e-9));
+    constexpr double minStepWidth = 3; // in which sending during computation can be seen
     TimelineScene scene{.lanes = m_lanes,
         .axis = m_axis,
         .range = range,
-        .waits = noWaits,
+        .waits = m_noWaits,
         .changes = m_changes,
         .absences = m_absences,
         .passes = m_passes};
     if (double(last - first) * minStepWidth <= layout.plot.width())
         for (std::size_t step = first; step <= last; ++step)
             addShownMessages(scene.messages, m_messages[step], layout);
+    return scene;
+}
+
+TimelineMarks TimelinePicture::marks(double width, AxisRange range) const {
+    const TimelineLayout layout = layoutIn({0, 0, width, preferredHeight()});
+    const TimelineScene scene = sceneOf(layout, range);
+    const bool shares = std::round(laneDetail(m_axis, range, layout.plot.width())) < 1;
+    std::vector<MessageEvent> inRange = scene.messages;
+    std::erase_if(inRange, [&](const MessageEvent& message) {
+        return message.delivered.seconds() <= range.from || message.start.seconds() >= range.to;
+    });
+    return {.straggler = !scene.stragglers().empty(),
+        .overlappedSending = !shares && hasOverlap(inRange, m_lanes),
+        .messageLines
+        = !TimelinePainter(layout, Theme::light(), {}, false).shownMessageLines(scene).empty(),
+        .shares = shares};
+}
+
+void TimelinePicture::paint(QPainter& painter, const QRectF& area, const Theme& theme,
+    const QFont& font, AxisRange range, std::optional<Time> playhead) const {
+    const TimelineLayout layout = layoutIn(area);
+    const TimelineScene scene = sceneOf(layout, range);
     const TimelinePainter paints(layout, theme, font, false);
     paints.paintScene(painter, scene);
     if (playhead)
