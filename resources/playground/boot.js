@@ -6,6 +6,7 @@
 /** @param {string} id */
 const element = id => /** @type {HTMLElement} */ (document.getElementById(id));
 const pageAddress = new URLSearchParams(location.hash.slice(1));
+let savedHash = location.hash;
 
 /** @param {string} text empty to hide it */
 function showError(text) {
@@ -18,6 +19,17 @@ function navigate(changes) {
   const target = new URLSearchParams(pageAddress);
   for (const [key, value] of Object.entries(changes)) if (value === null) target.delete(key); else target.set(key, value);
   location.hash = target.toString();
+}
+
+/** @type {Shell['saveAddress']} */
+function saveAddress() {
+  if (location.hash !== savedHash) return; // the reload that follows would open this page again
+  try {
+    history.replaceState(null, '', `#${pageAddress}`);
+    savedHash = location.hash;
+  } catch {
+    // Browsers limit the rate of these calls; the next change updates the address.
+  }
 }
 
 /** @returns {Promise<WebAssembly.Module>} */
@@ -160,7 +172,7 @@ async function boot(runLab, runLesson) {
   stored.student.id ||= pageAddress.get('student') ?? '';
   /** @type {Shell} */
   const shell = {
-    engine, startEngine, address: pageAddress, navigate, showError, slots: [], stored, store: storeAnswers, loadAnswers,
+    engine, startEngine, address: pageAddress, saveAddress, navigate, showError, slots: [], stored, store: storeAnswers, loadAnswers,
     async loadSlot(request) {
       const scenario = await engine.ask({ op: 'edit', ...request });
       return { scenario, run: await engine.ask({ op: 'run', scenario: scenario.link, effort: 'quick' }), effort: 'quick' };

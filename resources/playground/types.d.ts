@@ -48,6 +48,8 @@ interface Shell {
   engine: Engine;
   startEngine(): Engine;
   address: URLSearchParams;
+  /** Shows `address` in the browser, unless another page is about to open. */
+  saveAddress(): void;
   navigate(changes: Record<string, string | null>): void;
   showError(text: string): void;
   loadSlot(request: object): Promise<Slot>;

@@ -188,6 +188,16 @@ test('on a phone, an explanation stays in view with its picture, and an ID does 
   assert.match(await label('#lanes'), /Old processor, New processor/);
 });
 
+test('a chosen lesson opens although the playground still updates its address', async () => {
+  tab = await Tab.open(browser, '', laptop);
+  await tab.reloadedBy(() => tab.page.evaluate(() => {
+    document.querySelector('#lessons li:nth-child(2) button').click();
+    document.getElementById('show-why').click(); // saves the address, as a late result does
+  }));
+  assert.match(await tab.page.evaluate(() => location.hash), /lesson=where-time-goes/);
+  assert.ok(await tab.page.$('#student-id'));
+});
+
 test('a lesson of a chapter leads to its pair, and answers a wrong prediction', async () => {
   tab = await Tab.open(browser, '', laptop);
   await tab.page.click('#to-lessons');

@@ -141,11 +141,7 @@ class Lab {
     if (!$('suggestion').hidden) values.scenario = '';
     for (const [key, value] of Object.entries(values)) if (value) address.set(key, value); else address.delete(key);
     if (rows.length > 1) for (const row of rows) address.append('tried', row.scenario);
-    try {
-      history.replaceState(null, '', `#${address}`);
-    } catch {
-      // Browsers limit the rate of these calls; the next change updates the address.
-    }
+    shell.saveAddress();
   }
 
   #showControls() {
