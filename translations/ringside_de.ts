@@ -7515,8 +7515,16 @@
         <translation>Runden %L1 bis %L2</translation>
     </message>
     <message>
-        <source>a blue band under a computation is sending, and messages are lines between lanes if there is room; where states change too fast to be drawn, a lane shows their shares</source>
-        <translation>ein blaues Band unter einer Berechnung bedeutet Senden, und Nachrichten sind Linien zwischen den Spuren, falls Platz ist; wo Zustände zu schnell wechseln, zeigt eine Spur ihre Anteile</translation>
+        <source>straggler</source>
+        <translation>Straggler</translation>
+    </message>
+    <message>
+        <source>message</source>
+        <translation>Nachricht</translation>
+    </message>
+    <message>
+        <source>heights: shares of the time</source>
+        <translation>Höhen: Anteile an der Zeit</translation>
     </message>
     <message>
         <source>Timelines</source>

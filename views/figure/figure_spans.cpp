@@ -38,7 +38,8 @@ void paintSpanLabel(QPainter& painter, const FigureChart& chart, const FigureSpa
     const QRectF& box, const QColor& ink) {
     const double line = chart.textPixels();
     if (span.underlined)
-        painter.fillRect(QRectF(box.left() + 0.15 * box.width(), box.bottom() - 0.2 * line,
+        painter.fillRect(QRectF(box.left() + 0.15 * box.width(),
+                             std::min(box.center().y() + 0.42 * line, box.bottom() - 0.2 * line),
                              0.7 * box.width(), 0.1 * line),
             ink);
     constexpr double smallestSize = 0.7, narrowestStretch = 0.7;

@@ -165,4 +165,26 @@ std::vector<LaneBox> laneBoxes(
         lanes, node, axis, range, width, columns ? LaneLook::Columns : LaneLook::Intervals);
 }
 
+std::vector<LaneBox> printedLaneBoxes(
+    const Lanes& lanes, Rank node, const TimelineAxis& axis, const AxisRange& range, double width) {
+    constexpr double dotsPerPixel = 6;
+    std::vector<LaneBox> boxes;
+    std::size_t afterSend = 0; // the number of boxes up to the last send
+    for (LaneBox box :
+        laneBoxes(lanes, node, axis, range, dotsPerPixel * width, LaneLook::Intervals)) {
+        box.left /= dotsPerPixel;
+        box.right /= dotsPerPixel;
+        const bool isSend = box.state == NodeState::Send && box.interval != LaneBox::column;
+        if (isSend && afterSend > 0
+            && !isVisibleGap(box.left - boxes[afterSend - 1].right, box.right - box.left)) {
+            boxes.resize(afterSend);
+            boxes.back().right = box.right;
+            continue;
+        }
+        boxes.push_back(box);
+        afterSend = isSend ? boxes.size() : afterSend;
+    }
+    return boxes;
+}
+
 } // namespace ringside

@@ -37,4 +37,15 @@ std::vector<LaneBox> laneBoxes(
 std::vector<LaneBox> laneBoxes(
     const Lanes&, Rank node, const TimelineAxis&, const AxisRange& range, double width);
 
+/// For print, which resolves intervals that a screen has to stack. Consecutive sends become one box
+/// unless isVisibleGap().
+std::vector<LaneBox> printedLaneBoxes(
+    const Lanes&, Rank node, const TimelineAxis&, const AxisRange& range, double width);
+
+/// Whether a gap before a box is more than a hairline, or a notable share of the two. In pixels.
+inline bool isVisibleGap(double gap, double boxWidth) {
+    constexpr double hairline = 0.6;
+    return gap > hairline || gap > boxWidth / 3;
+}
+
 } // namespace ringside

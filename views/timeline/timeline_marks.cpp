@@ -76,11 +76,17 @@ void TimelinePainter::paintOverlap(QPainter& painter, const TimelineScene& scene
         lane.setHeight(thinnestStrip);
         top = lane.top();
     }
+    constexpr double seamOverlap = 0.3; // antialiasing would show where two strips meet
+    std::optional<double> previousEnd;
     for (const MessageEvent& message : scene.messages) {
         if (message.from != rank || info(message.kind).control)
             continue;
-        const QRectF strip(QPointF(x(scene, message.start), top),
-            QPointF(x(scene, sentAt(message)), lane.bottom() + 1));
+        double left = x(scene, message.start);
+        const double right = x(scene, sentAt(message));
+        if (!m_screen && previousEnd && !isVisibleGap(left - *previousEnd, right - left))
+            left = std::min(left, *previousEnd - seamOverlap);
+        previousEnd = right;
+        const QRectF strip(QPointF(left, top), QPointF(right, lane.bottom() + 1));
         const auto first = std::ranges::partition_point(
             boxes, [&](const LaneBox& box) { return lane.left() + box.right <= strip.left(); });
         for (auto box = first; box != boxes.end() && lane.left() + box->left < strip.right(); ++box)

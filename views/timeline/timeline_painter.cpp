@@ -17,7 +17,6 @@ namespace {
 constexpr double tickGap = 78, paperTickGap = 48;
 constexpr double roundGap = 16; ///< pixels; of rounds that are closer, only epochs are marked
 constexpr double epochGap = 64;
-constexpr double printDotsPerPixel = 6;
 
 } // namespace
 
@@ -257,15 +256,9 @@ void TimelinePainter::paintLane(QPainter& painter, const TimelineScene& scene, R
         && !m_layout.showsMessagesOf(rank))
         return; // among very many lanes, it covers no pixel
     const auto boxes = [&](LaneLook look) {
-        // Print resolves intervals that a screen has to merge into a stack of shares.
-        const double dots = m_screen || look == LaneLook::Columns ? 1 : printDotsPerPixel;
-        std::vector<LaneBox> found
-            = laneBoxes(scene.lanes, rank, scene.axis, scene.range, dots * lane.width(), look);
-        for (LaneBox& box : found) {
-            box.left /= dots;
-            box.right /= dots;
-        }
-        return found;
+        return m_screen || look == LaneLook::Columns
+            ? laneBoxes(scene.lanes, rank, scene.axis, scene.range, lane.width(), look)
+            : printedLaneBoxes(scene.lanes, rank, scene.axis, scene.range, lane.width());
     };
     double detail = laneDetail(scene.axis, scene.range, lane.width());
     if (!m_screen) // nothing shines through on paper

@@ -144,6 +144,20 @@ private slots:
         }
     }
 
+    void printJoinsSendsOnlyAcrossHairlines() {
+        const auto boxesAt = [](double pixelsPerMs, int waitMs) {
+            Lanes lanes;
+            lanes.begin(smallScenario(ArchitectureKind::Ring, 1, false));
+            lanes.append(states({{0, ms(0), NodeState::Send, 0}, {0, ms(10), NodeState::Wait, 0},
+                {0, ms(10 + waitMs), NodeState::Send, 0},
+                {0, ms(20 + waitMs), NodeState::Finished, 0}}));
+            return printedLaneBoxes(lanes, 0, {}, {0, 1}, 1000 * pixelsPerMs).size();
+        };
+        QCOMPARE(boxesAt(0.4, 1), std::size_t(1));
+        QCOMPARE(boxesAt(1, 1), std::size_t(3)); // the wait is a whole pixel wide
+        QCOMPARE(boxesAt(0.05, 10), std::size_t(3)); // it is thin, but as long as a send
+    }
+
     void axisMapsBothWays() {
         TimelineAxis axis;
         axis.update({{0, ms(0), ms(10)}, {1, ms(9), ms(30)}, {2, ms(30), ms(40)}});
