@@ -98,6 +98,8 @@ private slots:
                  {"layers=[196,32,10", "lacks a closing ]"},
                  {"layers=196,32,10]", "lacks an opening ["},
                  {"stragglers=[{kind: fixed, worker: 1]", "lacks a closing }"},
+                 {"decay=2,0.1", "such as [[10,0.1]]"},
+                 {"compute.seconds=1,2,3,4", "list in brackets"},
                  {"cluster.compute.cv=1", "log-normal"}})
             QVERIFY2(errorOf([text = typed] { withSetting({}, text); }).contains(cause), typed);
         for (const char* typed : {"architecture.kind=pipeline", "model.loss=mae", "training.clip=1",

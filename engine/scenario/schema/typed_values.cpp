@@ -78,7 +78,11 @@ void normalizeNumber(
         format = {.factor = true};
     const ParsedQuantity parsed = parseQuantity(text, format);
     if (!parsed.error.empty())
-        errors.push_back({path, shortText(value) + ' ' + parsed.error});
+        errors.push_back({path,
+            shortText(value) + ' ' + parsed.error
+                + (path == "cluster.compute.seconds" && text.find(',') != text.npos
+                        ? ", or a list in brackets"
+                        : "")});
     if (!parsed.value)
         return;
     const double number = *parsed.value;
@@ -219,7 +223,8 @@ void normalizeScalar(
     const std::string word = lookupKey(scalarText(value));
     if (field.type == SettingType::List && isListedIn(word, "layers flops equal"))
         value = word;
-    else if (path != "architecture.layer_times")
+    else if (path != "architecture.layer_times"
+        && path != "training.decay") // the reader asks for a list
         normalizeNumber(value, field, path, errors);
 }
 
