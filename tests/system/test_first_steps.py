@@ -49,6 +49,13 @@ class OrdinaryFiles(Case):
         self.config(model_type="llama")
         self.assertNotIn("shape", self.cli("import config.json --to model.json").stdout)
 
+    def test_an_unknown_models_key_value_heads_are_read_or_named(self):
+        self.config(num_key_value_heads=None, num_kv_heads=OLMO["num_key_value_heads"])
+        self.assertIn("32.2B", self.cli("import config.json --to model.json").stdout)
+        for changes, cause in ({"hidden_act": "gelu"}, "hidden_act"), ({"vocab_size": None}, "vocab_size"):
+            self.config(**changes)
+            self.assertIn(cause, self.cli("import config.json", 2).stderr)
+
     def test_other_unknown_models_are_refused(self):
         for changes in ({"hidden_act": "gelu"}, {"intermediate_size": None}, {"kv_lora_rank": 512},
                         {"moe_intermediate_size": 768}, {"mamba_d_state": 128}, {"is_encoder_decoder": True},

@@ -2,6 +2,7 @@
 #include "views/window/file_opener.h"
 
 #include "engine/import/import_files.h"
+#include "engine/scenario/presets/model_config.h"
 #include "engine/scenario/schema/scenario_json.h"
 #include "views/widgets/background.h"
 #include "views/window/import_page.h"
@@ -82,6 +83,8 @@ void FileOpener::open(const QStringList& paths) {
                 session.stop();
                 m_bench.setup.replace(*selection.model, tr("Open a model"));
                 emit imported(selection.config);
+                if (selection.model->notes == assumedShapeNote)
+                    m_bench.say({importNoteText({ImportIssue::AssumedShape}), true});
                 return emit layoutsRequested();
             }
             if (selection.files.empty() && request.size() > 1)

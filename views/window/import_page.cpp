@@ -20,8 +20,6 @@
 
 namespace ringside {
 
-namespace {
-
 QString importNoteText(ImportNote note) {
     for (NoteArgument& argument : note.arguments)
         if (argument.isQuantity)
@@ -31,8 +29,6 @@ QString importNoteText(ImportNote note) {
     return QString::fromStdString(note.text(
         QCoreApplication::translate("ImportNote", messagePattern(note.issue)).toStdString()));
 }
-
-} // namespace
 
 ImportPage::ImportPage(QWidget* parent)
     : QWidget(parent)

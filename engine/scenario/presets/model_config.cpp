@@ -91,13 +91,15 @@ std::string keyOfOtherLayers(const nlohmann::json& config) {
     return {};
 }
 
-bool hasLlamaShape(const nlohmann::json& config) {
-    constexpr std::array sizes{"num_hidden_layers", "hidden_size", "num_attention_heads",
-        "intermediate_size", "vocab_size"};
+/// Why Llama's shape cannot be assumed; empty if it can.
+std::string whyNotLlamaShape(const nlohmann::json& config) {
+    for (const std::string key : {"num_hidden_layers", "hidden_size", "num_attention_heads",
+             "intermediate_size", "vocab_size"})
+        if (!config.contains(key))
+            return key + " is missing";
     const nlohmann::json activation
         = config.value("hidden_act", config.value("hidden_activation", nlohmann::json()));
-    return (activation == "silu" || activation == "swish")
-        && std::ranges::all_of(sizes, [&](const char* key) { return config.contains(key); });
+    return activation == "silu" || activation == "swish" ? "" : "hidden_act is not \"silu\"";
 }
 
 class ConfigReader {
@@ -188,12 +190,15 @@ public:
             throw ScenarioError("model_type",
                 shortText(name) + " is not supported: its " + shortText(nlohmann::json(key))
                     + " shows that it is not a plain dense decoder");
-        if (name.is_string() && hasLlamaShape(m_config))
+        const std::string obstacle
+            = name.is_string() ? whyNotLlamaShape(m_config) : "it is no name";
+        if (obstacle.empty())
             return llamaShape;
         throw ScenarioError("model_type",
-            shortText(name) + " is not supported. The supported types are " + known
-                + ", and other dense decoders that state all sizes and a SiLU activation. If it "
-                  "has the shape of a supported type, change model_type to that type");
+            shortText(name) + " is not supported, and Llama's shape is not assumed because "
+                + obstacle
+                + ". If it has the shape of a supported type, change model_type to that type: "
+                + known);
     }
 
 private:
@@ -208,6 +213,8 @@ private:
 };
 
 std::optional<int> keyValueHeadsOf(const ConfigReader& config, const ModelType& type) {
+    if (&type == &llamaShape)
+        return config.count({"num_key_value_heads", "num_kv_heads", "n_kv_heads"});
     if (type.id != "falcon")
         return config.countOr({"num_key_value_heads"}, type.keyValueHeads);
     if (config.flag("new_decoder_architecture", false))

@@ -257,6 +257,18 @@ private slots:
         m_window.session().setScenario(before);
     }
 
+    void anAssumedShapeIsAnnounced() {
+        const Scenario before = m_window.session().scenario();
+        QFile config(m_folder.filePath("config.json"));
+        QVERIFY(config.open(QIODevice::WriteOnly));
+        config.write(R"({"model_type": "new", "num_hidden_layers": 4, "hidden_size": 512,
+            "num_attention_heads": 8, "intermediate_size": 2048, "vocab_size": 32000, "hidden_act": "silu"})");
+        config.close();
+        m_window.part<FileOpener>().open({config.fileName()});
+        QTRY_VERIFY(m_window.bench().notice->text().contains("Llama's shape"));
+        m_window.session().setScenario(before);
+    }
+
     void configurationOpensItsLayouts() {
         const Scenario before = m_window.session().scenario();
         QFile config(m_folder.filePath("config.json"));
