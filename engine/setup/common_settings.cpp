@@ -324,8 +324,7 @@ QStringList joinedPhrases(const std::vector<SettingPhrase>& phrases) {
     return texts;
 }
 
-QString settingPhrase(
-    const std::string& path, const std::string& text, const ClusterSettings& cluster) {
+QString settingPhrase(const std::string& path, const std::string& text, const Scenario& base) {
     SettingValue value = parsedJsonIfAny<SettingValue>(text);
     if (value.is_discarded())
         value = text;
@@ -337,8 +336,10 @@ QString settingPhrase(
         return nameInSentence(settingLabel(*single)) + u' '
             + QString::fromStdString(plainValueText(value, single->allowed.unit, engineLanguage()));
     Scenario probe;
-    probe.cluster.gpusPerNode = cluster.gpusPerNode; // they decide what a link is called
-    probe.cluster.racks = cluster.racks;
+    probe.cluster.gpusPerNode = base.cluster.gpusPerNode; // they decide what a link is called
+    probe.cluster.racks = base.cluster.racks;
+    if (path == "training.batch") // the workers of a split model share one batch
+        probe.architecture.kind = base.architecture.kind;
     assignValue(probe, path, nlohmann::json(value));
     const std::array all{static_cast<const Scenario*>(&probe)};
     if (single && !isListOfEntries(path))

@@ -27,7 +27,6 @@ std::vector<SettingPhrase> commonSettings(std::span<const Scenario* const>);
 /// The texts, with the fields of one list entry in brackets after their head.
 QStringList joinedPhrases(const std::vector<SettingPhrase>&);
 /// The phrase for a value as a sweep has it: JSON, or a word without quotes.
-QString settingPhrase(
-    const std::string& path, const std::string& value, const ClusterSettings& = {});
+QString settingPhrase(const std::string& path, const std::string& value, const Scenario& base = {});
 
 } // namespace ringside

@@ -314,17 +314,15 @@ QString sweepHalfText(const std::string& column, const Estimate& estimate) {
         QLocale().toString(half, 'f', digitsOf(factor * estimate.mean, half)));
 }
 
-QString sweepValuePhrase(
-    const std::string& path, const std::string& value, const ClusterSettings& cluster) {
+QString sweepValuePhrase(const std::string& path, const std::string& value, const Scenario& base) {
     return path == kindPath || path == runKindPath || path == setupPath
         ? sweepValueText(path, value)
-        : settingPhrase(path, value, cluster);
+        : settingPhrase(path, value, base);
 }
 
-QString sweepValueLabel(
-    const std::string& path, const std::string& value, const ClusterSettings& cluster) {
+QString sweepValueLabel(const std::string& path, const std::string& value, const Scenario& base) {
     const Architecture* named = path == kindPath ? architectureNamed(value) : nullptr;
-    return named ? architectureName(named->kind) : sweepValuePhrase(path, value, cluster);
+    return named ? architectureName(named->kind) : sweepValuePhrase(path, value, base);
 }
 
 QString seriesLabel(
@@ -334,7 +332,7 @@ QString seriesLabel(
         if (const SweepAxis& axis = plan.axes[i];
             axis.values.size() > 1 && !omitted.contains(axis.path) && !isIdleAxis(plan, values, i))
             words.insert(axis.path == kindPath ? 0 : words.size(),
-                sweepValueLabel(axis.path, values[i], plan.base.cluster));
+                sweepValueLabel(axis.path, values[i], plan.base));
     return words.isEmpty() ? architectureName(scenarioAt(plan, values))
                            : capital(words.join(QStringLiteral(", ")));
 }
@@ -351,7 +349,7 @@ bool repeatsAnotherPoint(
 QString setupPhrase(const SweepPlan& plan, const std::vector<std::string>& values) {
     QStringList words;
     for (std::size_t i = 0; i < values.size(); ++i)
-        words << sweepValueLabel(plan.axes[i].path, values[i], plan.base.cluster);
+        words << sweepValueLabel(plan.axes[i].path, values[i], plan.base);
     return words.join(QStringLiteral(", "));
 }
 
