@@ -7527,6 +7527,10 @@
         <translation>Höhen: Anteile an der Zeit</translation>
     </message>
     <message>
+        <source>brackets: forward, backward</source>
+        <translation>Klammern: vorwärts, rückwärts</translation>
+    </message>
+    <message>
         <source>Timelines</source>
         <translation>Zeitleisten</translation>
     </message>
@@ -8095,6 +8099,10 @@
     <message>
         <source>%1 each</source>
         <translation>je %1</translation>
+    </message>
+    <message>
+        <source>predicted</source>
+        <translation>vorhergesagt</translation>
     </message>
     <message>
         <source>now</source>
@@ -12675,10 +12683,6 @@
         <translation>nur mit Emulation</translation>
     </message>
     <message>
-        <source>sending (AG allgather, RS reduce-scatter)</source>
-        <translation>sendet (AG Allgather, RS Reduce-Scatter)</translation>
-    </message>
-    <message>
         <source>overlapped sending</source>
         <translation>sendet überlappt</translation>
     </message>
@@ -13616,6 +13620,14 @@
     <message>
         <source>dashed lines: corrected equations</source>
         <translation>gestrichelte Linien: korrigierte Gleichungen</translation>
+    </message>
+    <message>
+        <source>lines: corrected equations</source>
+        <translation>Linien: korrigierte Gleichungen</translation>
+    </message>
+    <message>
+        <source>The paper&apos;s peer to peer is P2P sharded; P2P sends whole gradients.</source>
+        <translation>Das Peer-to-Peer des Papers ist P2P sharded; P2P sendet ganze Gradienten.</translation>
     </message>
     <message>
         <source>lines: predicted by the performance model</source>

@@ -170,7 +170,7 @@ void addChartOptions(CLI::App& command, ChartOptions& chart) {
     add("--caption", chart.caption, "Text below the chart", "TEXT");
     add("--curves", chart.curves,
         "Show only the curves with one of these texts in their name, such as \"ring,solo\" or "
-        "\"400 ms\"",
+        "\"400 ms\". A whole name selects only that curve",
         "TEXTS");
     add("--names", chart.names,
         "Your own names for the series or bars, in their order. Separate them with commas, or with "

@@ -53,6 +53,16 @@ class PanelExports(Case):
         self.assertEqual(marks("ring.ringside solo.ringside --rounds 2..6 --size 85mm"),
                          {"straggler", "overlapped sending"})
 
+    def test_legends_leave_out_absent_states(self):
+        for setup, chart, absent in (("first-run --set workers=1", "timeline", "waiting|sending"),
+                                     ("tensor-parallel", "schedule", "waiting"),
+                                     ("first-run --architecture sharded", "timeline --rounds 1..6", "allgather")):
+            self.cli(f"simulate {setup} --set steps=6 --record r.ringside")
+            self.cli(f"export r.ringside --what chart:{chart} --size 85mm --to f.svg")
+            texts = re.findall(r">([^<>]+)</text>", (self.folder / "f.svg").read_text())
+            self.assertNotRegex(" ".join(texts), absent)
+            (self.folder / "r.ringside").unlink()
+
     def test_an_interleaved_schedule_keeps_its_numbers_in_one_column(self):
         self.cli("simulate pipeline --set steps=2 --set schedule=interleaved --record p.ringside")
         self.cli("export p.ringside --what chart:schedule --size 85mm --to s.svg")

@@ -86,6 +86,24 @@ class Charts(Case):
         self.assertEqual(len(self.curves("f.svg")), 6)  # the points and the model of each
         self.assertIn("Ring allreduce", self.cli("export f.svg --curves tree --to g.svg", 2).stderr)
 
+    def test_ideal_scaling_starts_at_a_selected_curve(self):
+        self.cli("sweep first-run --simulate --set steps=4 --vary batch=5,50 --vary workers=1,2,4 --out s")
+        curves = self.curves("s --what chart:study --result throughput --curves 5")
+        ideal = curves.pop("ideal")
+        self.assertNear(ideal[0][1], max(curve[0][1] for curve in curves.values()), 1e-6)
+        self.assertNear(ideal[-1][1], 4 * ideal[0][1], 1e-6)
+
+    def test_lines_with_different_dashes_are_not_called_dashed(self):
+        self.cli("sweep paper-models --out s")
+        self.assertIn("lines: corrected equations", self.export("s --what chart:study"))
+        self.assertNotIn("ashed", self.done.stdout)
+        self.assertIn("peer to peer is P2P sharded", " ".join(self.done.stdout.split()))
+        self.assertIn("dashed: corrected equations", self.export("s --what chart:study --equation"))
+
+    def test_the_batch_of_a_pipeline_is_not_per_worker(self):
+        self.cli("sweep pipeline --simulate --set steps=2 --vary batch=32,96 --vary workers=2,4 --out s")
+        self.assertIn("Batch size 32", self.export("s --what chart:study"))
+
     def test_names_follow_the_selected_curves(self):
         self.cli("sweep first-run --simulate --set steps=4 --vary architecture.kind=ps,p2p,ring --vary workers=2,8 "
                  "--out s")

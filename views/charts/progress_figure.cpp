@@ -77,6 +77,9 @@ public:
                 *own, m_colour, 2.4);
         addPoints();
         m_figure.stamps = names.caption;
+        if (m_store.epochs().empty()) // without points, the line could be taken for a run
+            m_figure.legend.push_back(
+                {.word = ProgressText::tr("predicted"), .line = Qt::SolidLine});
         m_figure.legend.push_back({ProgressText::tr("lines: model, with the time per epoch")});
         return std::move(m_figure);
     }
@@ -166,7 +169,8 @@ private:
             m_figure.x.high - m_start.x(), (m_figure.y.high - m_start.y()) * epochSeconds);
         const QString label = QStringLiteral("%1: %2").arg(name, durationText(epochSeconds));
         m_figure.series.push_back({.name = label,
-            .endLabel = label,
+            .endLabel = QStringLiteral("%1: %2").arg(
+                name, ProgressText::tr("%1 each").arg(durationText(epochSeconds))),
             .architecture = colour.kind,
             .width = width,
             .strength = colour.isFaint ? SetupColour::faintStrength : 1,
@@ -185,13 +189,14 @@ private:
         for (const EpochRow& epoch : m_store.epochs())
             points << QPointF(
                 epoch.end.seconds(), m_epochShare * (epoch.epoch + 1 - epochsLost(epoch.end)));
-        if (!points.isEmpty())
-            m_figure.series.push_back({.name = runKindText(run->kind),
-                .architecture = m_colour.kind,
-                .line = Qt::NoPen,
-                .marker = Marker::Circle,
-                .points = decimated(points, maxPoints),
-                .variant = m_colour.variant});
+        if (points.isEmpty())
+            return;
+        m_figure.series.push_back({.name = runKindText(run->kind),
+            .architecture = m_colour.kind,
+            .line = Qt::NoPen,
+            .marker = Marker::Circle,
+            .points = decimated(points, maxPoints),
+            .variant = m_colour.variant});
         m_figure.legend.push_back({ProgressText::tr("points: %1").arg(runKindText(run->kind))});
     }
 
@@ -230,8 +235,9 @@ std::optional<Figure> progressOfSetups(RunResults& results, const ChartChoice&) 
 void fitProgress(Figure& figure, RunResults& results, PanelSize size) {
     for (FigureSeries& series : figure.series)
         if (const qsizetype colon = series.endLabel.lastIndexOf(u": "); colon >= 0)
-            series.endLabel = series.endLabel.first(colon) + u'\n'
-                + ProgressText::tr("%1 each").arg(series.endLabel.sliced(colon + 2));
+            series.endLabel.replace(colon, 2, u'\n');
+    std::erase_if(figure.legend,
+        [](const FigureLegend& entry) { return !entry.isNote(); }); // the footer has the key
     figure.y.title.clear(); // the tab names it
     figure.isCompact = true;
     if (size == PanelSize::Normal)

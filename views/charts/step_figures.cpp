@@ -131,6 +131,14 @@ Figure laneFigure(
     return figure;
 }
 
+/// Whether the boxes leave more than a hairline of a lane uncovered.
+bool hasGaps(const FigureBars& bars) {
+    QList<double> uncovered = bars.laneEnds;
+    for (const FigureSpan& span : bars.spans)
+        uncovered[qsizetype(span.row)] -= (span.end - span.begin) * (span.high - span.low);
+    return std::ranges::max(uncovered) > 0.002 * std::ranges::max(bars.laneEnds);
+}
+
 } // namespace
 
 bool hasStepDiagram(const RunStore& run) {
@@ -150,10 +158,11 @@ Figure scheduleFigure(std::span<const RunStore* const> runs, std::optional<Step>
     }
     const auto underline
         = std::ranges::find(figure.legend, std::optional(BarFill::Empty), &FigureLegend::fill);
-    figure.legend.insert(underline,
-        {.word
-            = gridOf(first).stages > 1 ? StepFigureText::tr("idle") : StepFigureText::tr("waiting"),
-            .fill = BarFill::Waiting});
+    if (gridOf(first).stages > 1 || hasGaps(figure.bars))
+        figure.legend.insert(underline,
+            {.word = gridOf(first).stages > 1 ? StepFigureText::tr("idle")
+                                              : StepFigureText::tr("waiting"),
+                .fill = BarFill::Waiting});
     if (gridOf(first).stages == 1)
         figure.title = StepFigureText::tr("Passes of a step");
     figure.subtitle = stepText(runs, step);

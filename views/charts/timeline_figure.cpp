@@ -10,6 +10,7 @@
 #include <QFontMetricsF>
 
 #include <algorithm>
+#include <functional>
 
 namespace ringside {
 
@@ -88,6 +89,11 @@ public:
                 {.word = TimelineFigureText::tr("straggler"), .fill = BarFill::Straggler});
         if (has(&TimelineMarks::messageLines))
             entries.push_back({.word = TimelineFigureText::tr("message"), .line = Qt::SolidLine});
+        if (has(&TimelineMarks::collectives))
+            entries.insert(entries.end(),
+                {{StageText::tr("AG allgather")}, {StageText::tr("RS reduce-scatter")}});
+        if (has(&TimelineMarks::passes))
+            entries.push_back({TimelineFigureText::tr("brackets: forward, backward")});
         if (has(&TimelineMarks::shares))
             entries.push_back({TimelineFigureText::tr("heights: shares of the time")});
         return entries;
@@ -169,15 +175,25 @@ StepRange stepsDuring(const RunStore& store, Time begin, Time end) {
 }
 
 std::vector<FigureLegend> timelineLegend(const std::vector<TimelineExcerpt>& runs) {
-    QString sending = activityWord(Activity::Sending);
-    for (const TimelineExcerpt& run : runs)
-        if (const Lanes& lanes = run.picture.lanes(); lanes.isSharded())
-            sending = StageText::tr("sending (AG allgather, RS reduce-scatter)");
-        else if (lanes.nodes() > lanes.workers())
-            sending = StageText::tr("sending (server: also receiving)");
-    return {{.word = activityWord(Activity::Computing), .fill = BarFill::Computing},
-        {.word = sending, .fill = BarFill::Sending},
-        {.word = activityWord(Activity::Waiting), .fill = BarFill::Waiting}};
+    StateSums sums{};
+    bool hasServers = false;
+    for (const TimelineExcerpt& run : runs) {
+        const Lanes& lanes = run.picture.lanes();
+        hasServers = hasServers || lanes.nodes() > lanes.workers();
+        for (Rank node = 0; node < lanes.nodes(); ++node)
+            std::ranges::transform(
+                sums, lanes.sums(node, run.begin, run.end), sums.begin(), std::plus());
+    }
+    const auto has = [&](NodeState state) { return sums[std::size_t(state)] > Time{}; };
+    std::vector<FigureLegend> legend{
+        {.word = activityWord(Activity::Computing), .fill = BarFill::Computing}};
+    if (has(NodeState::Send))
+        legend.push_back({.word = hasServers ? StageText::tr("sending (server: also receiving)")
+                                             : activityWord(Activity::Sending),
+            .fill = BarFill::Sending});
+    if (has(NodeState::Wait))
+        legend.push_back({.word = activityWord(Activity::Waiting), .fill = BarFill::Waiting});
+    return legend;
 }
 
 } // namespace

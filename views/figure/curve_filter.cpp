@@ -8,6 +8,7 @@
 #include <QRegularExpression>
 
 #include <algorithm>
+#include <cmath>
 
 namespace ringside {
 
@@ -37,6 +38,25 @@ void reassignShades(std::vector<FigureSeries>& series) {
         one.shade = one.shades = 0;
     }
     assignShades(series, order);
+}
+
+/// Linear scaling starts at the highest run with the fewest workers, which may have been left out.
+void restartLinearScaling(Figure& figure) {
+    const auto ideal = std::ranges::find_if(figure.series, isLinearScaling);
+    if (ideal == figure.series.end() || figure.y.base > 1)
+        return;
+    const QPointF start = ideal->points.front();
+    double highest = 0;
+    for (const FigureSeries& series : figure.series)
+        if (series.marker != Marker::None && !series.points.isEmpty()
+            && std::abs(series.points.front().x() - start.x()) < 1e-9)
+            highest = std::max(highest, series.points.front().y());
+    if (!(highest > 0 && highest < start.y()))
+        return;
+    for (QPointF& point : ideal->points)
+        point.ry() *= highest / start.y();
+    const double top = std::max(ideal->points.back().y(), 10.0); // the ticks are whole numbers
+    figure.y.step = std::min(figure.y.step, niceAxis(0, top, 6).step);
 }
 
 } // namespace
@@ -83,6 +103,11 @@ Figure withCurves(const Figure& figure, const QStringList& texts) {
     if (kept.size() == all.size())
         return shown;
     reassignShades(shown.series);
+    restartLinearScaling(shown);
+    for (const FigureSeries& series : whole.series) // the mark of a finding goes with its sentence
+        if (!series.architecture && !series.pointLabels.isEmpty() && !series.notes.isEmpty())
+            for (FigureLegend& entry : shown.legend)
+                entry.word = entry.word.remove(series.notes.front()).trimmed();
     for (ResultDetail& detail : shown.details)
         detail.names.removeIf(
             [&](const QString& name) { return all.contains(name) && !kept.contains(name); });

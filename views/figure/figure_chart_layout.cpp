@@ -206,7 +206,7 @@ double FigureChart::rightMargin() const {
     const FigureBars& bars = m_figure.bars;
     const double width = size().width() - leftMargin() - edge;
     double margin = showsAxis(Qt::Horizontal) && x.names.isEmpty() ? labelWidth(Qt::Horizontal) / 2
-            - (bars.spans.empty() ? width * x.room / (x.high - x.low) : 0)
+            - (bars.spans.empty() && !m_standalone ? width * x.room / (x.high - x.low) : 0)
                                                                    : 0;
     const QFontMetricsF metrics(textFont());
     for (qsizetype row = 0; row < bars.endTexts.size(); ++row) {

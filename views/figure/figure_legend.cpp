@@ -106,12 +106,16 @@ LegendItem drawnStyleItem(const FigureChart& chart, const FigureLegend& entry) {
                [](const FigureLegend& other) { return other.marker != Marker::None; })
             > 1;
     QString pattern = FigureLegendText::tr("points: %1");
+    const auto looksDashed = [&](const FigureSeries* one) {
+        return one->line == Qt::DashLine
+            && (std::ranges::count(figure.legend, Qt::DotLine, &FigureLegend::line) > 0
+                || chart.linePen(*one).dashPattern() == chart.linePen(*series.front()).dashPattern()
+                || !figure.keyed);
+    };
     if (!isMarker)
-        pattern = entry.line == Qt::DotLine ? FigureLegendText::tr("dotted: %1")
-            : std::ranges::all_of(
-                  series, [](const FigureSeries* one) { return one->line == Qt::DashLine; })
-            ? FigureLegendText::tr("dashed: %1")
-            : FigureLegendText::tr("lines: %1");
+        pattern = entry.line == Qt::DotLine            ? FigureLegendText::tr("dotted: %1")
+            : std::ranges::all_of(series, looksDashed) ? FigureLegendText::tr("dashed: %1")
+                                                       : FigureLegendText::tr("lines: %1");
     else if (entry.filling == MarkerFilling::Half)
         pattern = FigureLegendText::tr("half filled: %1");
     else if (mixesFillings)

@@ -96,8 +96,15 @@ void paintSpans(QPainter& painter, const FigureChart& chart) {
     const QFontMetricsF metrics(painter.font());
     for (qsizetype row = 0; row < bars.headings.size(); ++row) {
         const QRectF box = rowRect(chart, double(row));
-        const QString text = metrics.elidedText(
-            bars.headings[row], Qt::ElideRight, chart.size().width() - box.left());
+        // A long name gives way to the numbers after its colon.
+        const QString& heading = bars.headings[row];
+        const qsizetype colon = heading.lastIndexOf(u": ");
+        const QString numbers = colon > 0 ? heading.sliced(colon) : QString();
+        const double room
+            = chart.size().width() - box.left() - 0.4 * line - metrics.horizontalAdvance(numbers);
+        const QString text = room > 6 * line
+            ? metrics.elidedText(heading.chopped(numbers.size()), Qt::ElideRight, room) + numbers
+            : metrics.elidedText(heading, Qt::ElideRight, chart.size().width() - box.left());
         if (text.isEmpty())
             continue;
         const QPointF left(box.left(), std::max(box.center().y(), box.bottom() - 0.7 * line));

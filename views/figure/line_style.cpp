@@ -69,12 +69,12 @@ bool hasIntervalsOnLine(const FigureSeries& series) {
         && std::ranges::any_of(series.halfIntervals, [](double half) { return half > 0; });
 }
 
+} // namespace
+
 bool isLinearScaling(const FigureSeries& series) {
     return !series.architecture && series.line == Qt::SolidLine && series.points.size() > 1
         && series.points.back().y() > series.points.front().y();
 }
-
-} // namespace
 
 const FigureSeries* namedCurveOf(const Figure& figure, const FigureSeries& series) {
     if (!series.architecture)

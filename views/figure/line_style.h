@@ -8,6 +8,9 @@ namespace ringside {
 /// How the curves of a line chart are drawn. A series states only its role: a solid line is data,
 /// a dashed one a model, and a dotted one is approximate or published.
 
+/// Whether it is the line "ideal" of a throughput or a speed-up.
+bool isLinearScaling(const FigureSeries&);
+
 /// The series whose name stands for this one: itself, or another part of the same curve. Null for
 /// a reference line, or if no part has a name.
 const FigureSeries* namedCurveOf(const Figure&, const FigureSeries&);

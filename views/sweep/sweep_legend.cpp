@@ -62,9 +62,11 @@ QString runsText(const SweepResults& results) {
 }
 
 /// Curves that no formula covers come from the simulator.
-QString modelSourceText(const SweepResults& results) {
+QString modelSourceText(const Figure& figure, const SweepResults& results) {
     if (showsPublishedEquations(results.plan))
-        return SweepLegendText::tr("dashed lines: corrected equations");
+        return publishedText(figure, results).isEmpty()
+            ? SweepLegendText::tr("lines: corrected equations")
+            : SweepLegendText::tr("dashed lines: corrected equations");
     return !results.plan.shapesLinks
             && std::ranges::none_of(*results.model | std::views::values, &ModelCurve::simulated)
         ? SweepLegendText::tr("lines: predicted by the performance model")
@@ -111,10 +113,13 @@ std::vector<FigureLegend> legendOf(const Figure& figure, const SweepResults& res
 QStringList lineNotes(const Figure& figure, const SweepResults& results) {
     QStringList notes;
     if (hasModel(figure, results))
-        notes << modelSourceText(results);
+        notes << modelSourceText(figure, results);
     const QString published = publishedText(figure, results);
     if (!published.isEmpty())
         notes << SweepLegendText::tr("Dotted lines: %1.").arg(published);
+    if (showsPublishedEquations(results.plan) && results.plan.setups.contains("P2P sharded"))
+        notes << SweepLegendText::tr(
+            "The paper's peer to peer is P2P sharded; P2P sends whole gradients.");
     if (results.plan.study == baselinePaperSweep && !published.isEmpty())
         notes << SweepLegendText::tr(
             "The paper measured on one network, whose bandwidth it does not state.");

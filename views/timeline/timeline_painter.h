@@ -69,6 +69,10 @@ public:
     double x(const TimelineScene&, Time) const;
     /// The messages that are drawn as lines between lanes.
     std::vector<MessageLine> shownMessageLines(const TimelineScene&) const;
+    /// Whether any allgather or reduce-scatter has room for its label, and any pass for its
+    /// bracket.
+    bool labelsCollectives(const TimelineScene&) const;
+    bool marksPasses(const TimelineScene&) const;
 
 private:
     /// A box in the colour of `state`, and its meaning.
@@ -90,6 +94,11 @@ private:
     void paintOverlap(QPainter&, const TimelineScene&, Rank, const std::vector<LaneBox>&) const;
     /// Names a sharded worker's allgathers and reduce-scatters where they have room.
     void paintCollectives(QPainter&, const TimelineScene&, Rank) const;
+    /// The place and text of each label.
+    std::vector<std::pair<QRectF, QString>> collectiveLabels(const TimelineScene&, Rank) const;
+    /// The ends of a pass within the plot; none if it is too narrow.
+    std::optional<std::pair<double, double>> bracketOf(
+        const TimelineScene&, const TimelinePass&) const;
     void paintPasses(QPainter&, const TimelineScene&) const;
     void paintLegendEntry(QPainter&, const QRectF& row, const LegendEntry&) const;
     QRectF placeOf(const QRectF& lane, const LaneBox&) const;

@@ -94,10 +94,12 @@ TimelineMarks TimelinePicture::marks(double width, AxisRange range) const {
     std::erase_if(inRange, [&](const MessageEvent& message) {
         return message.delivered.seconds() <= range.from || message.start.seconds() >= range.to;
     });
+    const TimelinePainter paints(layout, Theme::light(), {}, false);
     return {.straggler = !scene.stragglers().empty(),
         .overlappedSending = !shares && hasOverlap(inRange, m_lanes),
-        .messageLines
-        = !TimelinePainter(layout, Theme::light(), {}, false).shownMessageLines(scene).empty(),
+        .messageLines = !paints.shownMessageLines(scene).empty(),
+        .collectives = paints.labelsCollectives(scene),
+        .passes = paints.marksPasses(scene),
         .shares = shares};
 }
 

@@ -11,6 +11,7 @@ namespace ringside {
 /// What a picture of the timeline contains besides the three states.
 struct TimelineMarks {
     bool straggler = false, overlappedSending = false, messageLines = false;
+    bool collectives = false, passes = false; ///< of a sharded model
     bool shares = false; ///< steps are so narrow that a lane shows each state's share
 };
 

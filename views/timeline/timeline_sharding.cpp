@@ -38,12 +38,11 @@ std::vector<CollectiveSpan> exposedCollectives(const TimelineScene& scene, Rank 
 
 } // namespace
 
-void TimelinePainter::paintCollectives(
-    QPainter& painter, const TimelineScene& scene, Rank rank) const {
+std::vector<std::pair<QRectF, QString>> TimelinePainter::collectiveLabels(
+    const TimelineScene& scene, Rank rank) const {
+    std::vector<std::pair<QRectF, QString>> labels;
     const QRectF lane = m_layout.lane(rank);
-    painter.setFont(sized(9, true));
-    painter.setPen(textOn(m_theme.sending));
-    const QFontMetricsF metrics(painter.font());
+    const QFontMetricsF metrics(sized(9, true));
     for (const CollectiveSpan& span : exposedCollectives(scene, rank)) {
         const double left = std::max(x(scene, span.begin), lane.left());
         const double right = std::min(x(scene, span.end), lane.right());
@@ -54,9 +53,39 @@ void TimelinePainter::paintCollectives(
             continue;
         label.setWidth(std::min(label.width() + 6, right - left));
         label.moveCenter({(left + right) / 2, lane.center().y()});
+        labels.emplace_back(label, name);
+    }
+    return labels;
+}
+
+bool TimelinePainter::labelsCollectives(const TimelineScene& scene) const {
+    if (scene.lanes.isSharded() && m_layout.namesCollectives())
+        for (Rank rank = 0; rank < scene.lanes.workers(); ++rank)
+            if (!collectiveLabels(scene, rank).empty())
+                return true;
+    return false;
+}
+
+void TimelinePainter::paintCollectives(
+    QPainter& painter, const TimelineScene& scene, Rank rank) const {
+    painter.setFont(sized(9, true));
+    painter.setPen(textOn(m_theme.sending));
+    for (const auto& [label, name] : collectiveLabels(scene, rank)) {
         painter.fillRect(label, m_theme.fill(NodeState::Send));
         painter.drawText(label, Qt::AlignCenter | Qt::TextDontClip, name);
     }
+}
+
+std::optional<std::pair<double, double>> TimelinePainter::bracketOf(
+    const TimelineScene& scene, const TimelinePass& pass) const {
+    const double left = std::max(x(scene, pass.begin), m_layout.plot.left());
+    const double right = std::min(x(scene, pass.end), m_layout.plot.right());
+    return right - left < 6 ? std::nullopt : std::optional(std::pair(left, right));
+}
+
+bool TimelinePainter::marksPasses(const TimelineScene& scene) const {
+    return std::ranges::any_of(
+        scene.passes, [&](const TimelinePass& pass) { return bracketOf(scene, pass).has_value(); });
 }
 
 /// Above the lanes: a line over each pass, and its name where the step's number leaves room.
@@ -65,10 +94,10 @@ void TimelinePainter::paintPasses(QPainter& painter, const TimelineScene& scene)
     painter.setFont(sized(11));
     const QFontMetricsF metrics(painter.font());
     for (const TimelinePass& pass : scene.passes) {
-        const double left = std::max(x(scene, pass.begin), plot.left());
-        const double right = std::min(x(scene, pass.end), plot.right());
-        if (right - left < 6)
+        const auto bracket = bracketOf(scene, pass);
+        if (!bracket)
             continue;
+        const auto [left, right] = *bracket;
         const double y = plot.top() - 1;
         painter.setPen(QPen(m_theme.secondary, 1));
         painter.drawPolyline(

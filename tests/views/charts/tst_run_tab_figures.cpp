@@ -74,8 +74,9 @@ private slots:
         QTRY_VERIFY(!results.isAnswerPending());
         const Figure figure = makeFigure(ChartKind::Progress, results, {}, PanelSize::Normal).whole;
         QCOMPARE(figure.series.size(), 2U);
-        QVERIFY(figure.series[0].endLabel.endsWith(": 1.35 s"));
-        QVERIFY(figure.series[1].endLabel.endsWith(": 721 ms"));
+        QVERIFY(figure.series[0].endLabel.endsWith(": 1.35 s each"));
+        QVERIFY(figure.series[1].endLabel.endsWith(": 721 ms each"));
+        QVERIFY(std::ranges::count(figure.legend, Qt::SolidLine, &FigureLegend::line) == 1);
         const QPointF end = figure.series[1].points.back();
         QVERIFY(std::abs(end.x() / end.y() - 25 * (0.02 + 14 * 0.63e-3)) < 1e-3);
     }
