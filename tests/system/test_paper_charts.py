@@ -104,6 +104,13 @@ class Charts(Case):
         self.cli("sweep pipeline --simulate --set steps=2 --vary batch=32,96 --vary workers=2,4 --out s")
         self.assertIn("Batch size 32", self.export("s --what chart:study"))
 
+    def test_a_batch_is_per_worker_only_if_it_is_so_on_every_curve(self):
+        for kinds, batch in ("ring,pipeline", "batch size 64"), ("ring,ps", "batch size 64 per worker"):
+            self.cli(f"sweep first-run --simulate --set steps=2 --adapt --vary architecture.kind={kinds} "
+                     f"--vary batch=32,64 --vary workers=2,4 --out {kinds}")
+            names = self.curves(f"{kinds} --what chart:study --against workers")
+            self.assertEqual(sum(name.endswith(batch) for name in names), 2, list(names))
+
     def test_names_follow_the_selected_curves(self):
         self.cli("sweep first-run --simulate --set steps=4 --vary architecture.kind=ps,p2p,ring --vary workers=2,8 "
                  "--out s")

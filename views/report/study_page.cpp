@@ -54,7 +54,7 @@ QList<QList<ReportCell>> setupRows(const SweepResults& results) {
             {QString::number(mean.runs())}, {sampleCountText(mean)}, {cellText(mean, time)},
             {cellText(mean, "test_accuracy")},
             {other ? sweepValuePhrase(
-                 results.plan.axes[field].path, other->values[field], results.plan.base)
+                 results.plan.axes[field].path, other->values[field], results.plan)
                    : QString()},
             {answer(0)}, {answer(1)}};
     }

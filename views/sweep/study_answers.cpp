@@ -35,7 +35,7 @@ QString nameIn(const SweepPlan& plan, const SweepMean& one, const SweepMean& oth
     QStringList words;
     for (std::size_t i = 0; i < one.values.size(); ++i)
         if (one.values[i] != other.values[i])
-            words << sweepValuePhrase(plan.axes[i].path, one.values[i], plan.base);
+            words << sweepValuePhrase(plan.axes[i].path, one.values[i], plan);
     return words.join(QStringLiteral(", "));
 }
 
@@ -44,7 +44,7 @@ QString commonPhrase(const SweepPlan& plan, const StudyPair& pair) {
     QStringList words;
     for (std::size_t i = 0; i < pair.first->values.size(); ++i)
         if (pair.first->values[i] == pair.second->values[i])
-            words << sweepValuePhrase(plan.axes[i].path, pair.first->values[i], plan.base);
+            words << sweepValuePhrase(plan.axes[i].path, pair.first->values[i], plan);
     return words.join(QStringLiteral(", "));
 }
 
@@ -329,7 +329,7 @@ QString studySummary(const SweepResults& results) {
                     && (test.difference.estimate.mean < 0) == smaller)
                     members << commonPhrase(plan, {first, &mean});
             }
-            const QString name = sweepValuePhrase(plan.axes[field].path, group, plan.base);
+            const QString name = sweepValuePhrase(plan.axes[field].path, group, plan);
             if (std::size_t(members.size()) == each)
                 names << name;
             else if (!members.isEmpty())
@@ -337,7 +337,7 @@ QString studySummary(const SweepResults& results) {
         }
         return names.join(QStringLiteral(", "));
     };
-    const QString reference = sweepValuePhrase(plan.axes[field].path, groups.front(), plan.base);
+    const QString reference = sweepValuePhrase(plan.axes[field].path, groups.front(), plan);
     const auto say = [&](const QString& names, const QString& sentence) {
         return names.isEmpty() ? QString() : sentence.arg(reference, names);
     };

@@ -39,7 +39,7 @@ QString pointsPhrase(const SweepPlan& plan, const GridPoints& points) {
             if (std::size_t(std::ranges::count_if(points, hasValue))
                     == placesOf(plan) / plan.axes[axis].values.size()
                 && std::erase_if(rest, hasValue) > 0)
-                phrases << sweepValueLabel(plan.axes[axis].path, value, plan.base);
+                phrases << sweepValueLabel(plan.axes[axis].path, value, plan);
         }
     for (std::size_t place = 0; place < placesOf(plan) && !rest.empty(); ++place)
         if (const std::vector<std::string> values = valuesAt(plan, place); rest.erase(values) > 0)

@@ -2,6 +2,7 @@
 #include "views/sweep/sweep_words.h"
 
 #include "engine/catalog/architecture_words.h"
+#include "engine/scenario/architectures.h"
 #include "engine/scenario/run_kind.h"
 #include "engine/scenario/schema/scenario_json.h"
 #include "engine/setup/choices.h"
@@ -173,6 +174,17 @@ int digitsOf(double value, const std::optional<double>& half) {
     return size > 0 ? std::clamp(int(-std::floor(std::log10(size) + 1e-9)), 0, 4) : 2;
 }
 
+/// A value has one name on all curves, so a batch is not "per worker" beside a split model.
+Scenario scenarioForPhrases(const SweepPlan& plan) {
+    Scenario scenario = plan.base;
+    if (const auto kinds = std::ranges::find(plan.axes, kindPath, &SweepAxis::path);
+        kinds != plan.axes.end())
+        for (const std::string& value : kinds->values)
+            if (const Architecture* row = architectureNamed(value); row && splitsModel(row->kind))
+                scenario.architecture.kind = row->kind;
+    return scenario;
+}
+
 } // namespace
 
 QString sweepFieldName(const std::string& path) {
@@ -314,15 +326,15 @@ QString sweepHalfText(const std::string& column, const Estimate& estimate) {
         QLocale().toString(half, 'f', digitsOf(factor * estimate.mean, half)));
 }
 
-QString sweepValuePhrase(const std::string& path, const std::string& value, const Scenario& base) {
+QString sweepValuePhrase(const std::string& path, const std::string& value, const SweepPlan& plan) {
     return path == kindPath || path == runKindPath || path == setupPath
         ? sweepValueText(path, value)
-        : settingPhrase(path, value, base);
+        : settingPhrase(path, value, scenarioForPhrases(plan));
 }
 
-QString sweepValueLabel(const std::string& path, const std::string& value, const Scenario& base) {
+QString sweepValueLabel(const std::string& path, const std::string& value, const SweepPlan& plan) {
     const Architecture* named = path == kindPath ? architectureNamed(value) : nullptr;
-    return named ? architectureName(named->kind) : sweepValuePhrase(path, value, base);
+    return named ? architectureName(named->kind) : sweepValuePhrase(path, value, plan);
 }
 
 QString seriesLabel(
@@ -332,7 +344,7 @@ QString seriesLabel(
         if (const SweepAxis& axis = plan.axes[i];
             axis.values.size() > 1 && !omitted.contains(axis.path) && !isIdleAxis(plan, values, i))
             words.insert(axis.path == kindPath ? 0 : words.size(),
-                sweepValueLabel(axis.path, values[i], plan.base));
+                sweepValueLabel(axis.path, values[i], plan));
     return words.isEmpty() ? architectureName(scenarioAt(plan, values))
                            : capital(words.join(QStringLiteral(", ")));
 }
@@ -349,7 +361,7 @@ bool repeatsAnotherPoint(
 QString setupPhrase(const SweepPlan& plan, const std::vector<std::string>& values) {
     QStringList words;
     for (std::size_t i = 0; i < values.size(); ++i)
-        words << sweepValueLabel(plan.axes[i].path, values[i], plan.base);
+        words << sweepValueLabel(plan.axes[i].path, values[i], plan);
     return words.join(QStringLiteral(", "));
 }
 

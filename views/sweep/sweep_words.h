@@ -36,10 +36,10 @@ QString sweepMeanText(const std::string& column, const Estimate& estimate);
 QString sweepHalfText(const std::string& column, const Estimate& estimate);
 /// "8 workers", "ring": a value where nobody says which field it is of.
 QString sweepValuePhrase(
-    const std::string& path, const std::string& value, const Scenario& base = {});
+    const std::string& path, const std::string& value, const SweepPlan& plan = {});
 /// The same for a figure, where an architecture has its full name.
 QString sweepValueLabel(
-    const std::string& path, const std::string& value, const Scenario& base = {});
+    const std::string& path, const std::string& value, const SweepPlan& plan = {});
 /// The name of a grid point's series. It leaves out these fields and those without an effect there.
 QString seriesLabel(
     const SweepPlan& plan, const std::vector<std::string>& values, const PathSet& omitted = {});
