@@ -159,6 +159,33 @@ void paintLegendSymbol(QPainter& painter, const FigureChart& chart, const Legend
             painter, centre - reach, centre + reach, item.rect, entry.whisker ? 0.25 * line : 0);
 }
 
+/// Sets the size of each item, and wraps or elides its text to the chart's width.
+void measureItems(const FigureChart& chart, std::vector<LegendItem>& items) {
+    const double line = chart.textPixels();
+    const QFontMetricsF metrics(chart.textFont());
+    double symbol = 0;
+    for (const LegendItem& item : items)
+        symbol = std::max(symbol, symbolWidthOf(item) * line);
+    const double width = chart.size().width() - symbol - 1.5 * line;
+    qsizetype mostLines = 1;
+    for (LegendItem& item : items) {
+        item.symbolWidth = item.entry.isNote() && item.pen.style() == Qt::NoPen ? 0 : symbol;
+        // A printed figure has no tooltip that could complete a name.
+        QStringList lines{item.entry.word};
+        if (chart.standalone() && metrics.horizontalAdvance(item.entry.word) > width)
+            lines = brokenLines(chart.textFont(), item.entry.word, width, QStringLiteral(" "));
+        for (QString& text : lines) {
+            text = metrics.elidedText(text, Qt::ElideRight, width);
+            item.rect.setWidth(
+                std::max(item.rect.width(), item.symbolWidth + metrics.horizontalAdvance(text)));
+        }
+        item.entry.word = lines.join(u'\n');
+        mostLines = std::max(mostLines, lines.size());
+    }
+    for (LegendItem& item : items)
+        item.rect.setHeight((legendRowHeight + legendLineHeight * double(mostLines - 1)) * line);
+}
+
 } // namespace
 
 std::vector<LegendItem> legendItems(const FigureChart& chart) {
@@ -200,29 +227,7 @@ std::vector<LegendItem> legendItems(const FigureChart& chart) {
         items, [](const LegendItem& item) { return symbolWidthOf(item) > 0; });
     if (chart.standalone() && !figure.matrix.rows.isEmpty() && figure.title.isEmpty())
         items.push_back(styleItem(chart, {FigureAxis{figure.matrix.unit}.displayTitle()}));
-    const double line = chart.textPixels();
-    const QFontMetricsF metrics(chart.textFont());
-    double symbol = 0;
-    for (const LegendItem& item : items)
-        symbol = std::max(symbol, symbolWidthOf(item) * line);
-    const double width = chart.size().width() - symbol - 1.5 * line;
-    qsizetype mostLines = 1;
-    for (LegendItem& item : items) {
-        item.symbolWidth = item.entry.isNote() && item.pen.style() == Qt::NoPen ? 0 : symbol;
-        // A printed figure has no tooltip that could complete a name.
-        QStringList lines{item.entry.word};
-        if (chart.standalone() && metrics.horizontalAdvance(item.entry.word) > width)
-            lines = brokenLines(chart.textFont(), item.entry.word, width, QStringLiteral(" "));
-        for (QString& text : lines) {
-            text = metrics.elidedText(text, Qt::ElideRight, width);
-            item.rect.setWidth(
-                std::max(item.rect.width(), item.symbolWidth + metrics.horizontalAdvance(text)));
-        }
-        item.entry.word = lines.join(u'\n');
-        mostLines = std::max(mostLines, lines.size());
-    }
-    for (LegendItem& item : items)
-        item.rect.setHeight((legendRowHeight + legendLineHeight * double(mostLines - 1)) * line);
+    measureItems(chart, items);
     return items;
 }
 
