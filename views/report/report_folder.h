@@ -37,7 +37,7 @@ private:
         QString folder; ///< of its own figures and data within the report; empty = the report's
 
         const Scenario& scenario() const { return store.scenario(); }
-        QString placeOf(const char* file) const { return folder + QLatin1String(file); }
+        QString placeOf(const char* path) const { return folder + QLatin1String(path); }
         QString fileName() const { return QFileInfo(QString::fromStdString(file)).fileName(); }
     };
 
