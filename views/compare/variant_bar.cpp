@@ -10,6 +10,7 @@
 #include "engine/setup/scenario_field.h"
 #include "engine/words/catalog_words.h"
 #include "engine/words/number_text.h"
+#include "views/charts/chart_run.h"
 #include "views/compare/comparison_words.h"
 #include "views/library/library_words.h"
 #include "views/scenario/architecture_box.h"

@@ -3,6 +3,7 @@
 
 #include "engine/answer/simulated_result.h"
 #include "engine/scenario/equivalence.h"
+#include "engine/scenario/transformer/transformer.h"
 #include "engine/setup/choices.h"
 #include "views/charts/curves_job.h"
 #include "views/scenario/background_estimates.h"
