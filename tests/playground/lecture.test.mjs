@@ -4,17 +4,19 @@
 import assert from 'node:assert/strict';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:http';
-import { after, afterEach, before, test } from 'node:test';
+import { after, afterEach, before, beforeEach, test } from 'node:test';
 import { Tab, launch, pageFile, scratch } from './browser.mjs';
 
 const laptop = { width: 1366, height: 768 }, phone = { width: 390, height: 844, hasTouch: true, isMobile: true };
-let browser, tab;
-before(async () => { browser = await launch(); });
+let application, browser, tab;
+before(async () => { application = await launch(); });
+// Each test has its own storage, since a lesson resumes at its saved page.
+beforeEach(async () => { browser = await application.createBrowserContext(); });
 afterEach(async () => {
   assert.deepEqual(tab.problems, []);
-  await tab.page.close();
+  await browser.close();
 });
-after(() => browser.close());
+after(() => application.close());
 
 const label = selector => tab.page.$eval(selector, element => element.getAttribute('aria-label'));
 const triedRows = () => tab.page.$$eval('#tried-rows button', rows => rows.map(row => row.textContent));
