@@ -13528,6 +13528,10 @@
         <source>ideal</source>
         <translation>ideal</translation>
     </message>
+    <message>
+        <source>Batch size</source>
+        <translation>Batchgröße</translation>
+    </message>
 </context>
 <context>
     <name>SweepFigure</name>

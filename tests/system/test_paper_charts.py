@@ -1,6 +1,7 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The papers' main figures, and how line charts look in the exported SVG files."""
+import json
 import re
 import unittest
 from itertools import pairwise
@@ -110,6 +111,20 @@ class Charts(Case):
                      f"--vary batch=32,64 --vary workers=2,4 --out {kinds}")
             names = self.curves(f"{kinds} --what chart:study --against workers")
             self.assertEqual(sum(name.endswith(batch) for name in names), 2, list(names))
+            texts = self.export(f"{kinds} --what chart:study --against batch")
+            self.assertEqual("per worker" in " ".join(texts) + self.done.stdout.split(".")[0], "per worker" in batch)
+
+    def test_a_pipeline_among_the_variants_shares_its_batch(self):
+        plans = {}
+        for name in "first-run", "pipeline":
+            self.cli(f"sweep {name} --simulate --set steps=2 --vary batch=32,64 --out {name}-sweep")
+            plans[name] = json.loads((self.folder / f"{name}-sweep/sweep.json").read_text())
+        plan = plans["first-run"]
+        plan["setups"] = {name: one["scenario"] for name, one in plans.items()}
+        plan["vary"]["run.setup"] = list(plans)
+        (self.folder / "variants.json").write_text(json.dumps(plan))
+        self.cli("sweep variants.json --out s")
+        self.assertIn("Batch size", self.export("s --what chart:study --against batch"))
 
     def test_names_follow_the_selected_curves(self):
         self.cli("sweep first-run --simulate --set steps=4 --vary architecture.kind=ps,p2p,ring --vary workers=2,8 "

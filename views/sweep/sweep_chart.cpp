@@ -520,7 +520,7 @@ QString axisName(const SweepPlan& plan, const std::string& column) {
     for (const std::string quantity : {"bandwidth_bits_per_s", "latency_s"})
         if (column == "cluster." + quantity || column == "cluster.between_racks." + quantity)
             return withLinkLevel(sweepColumnName("cluster." + quantity), column, plan.base.cluster);
-    return sweepColumnName(column);
+    return isSharedBatch(plan, column) ? SweepChartText::tr("Batch size") : sweepColumnName(column);
 }
 
 QString whySweepChartIsEmpty(
@@ -610,7 +610,8 @@ Figure sweepChart(const SweepResults& results, const std::string& result,
         figure.series, Qt::Vertical, {.fromZero = !isQualityColumn(result) || figure.columns});
     if (figure.x.panels.isEmpty())
         addIdealScaling(figure, series);
-    figure.x.title = sweepColumnTitle(against);
+    figure.x.title = isSharedBatch(results.plan, against) ? axisName(results.plan, against)
+                                                          : sweepColumnTitle(against);
     if (figure.x.prefixed)
         figure.x.label = axisName(results.plan, against);
     figure.y.title = baseline ? what : sweepColumnTitle(result);

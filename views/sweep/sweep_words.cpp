@@ -182,6 +182,9 @@ Scenario scenarioForPhrases(const SweepPlan& plan) {
         for (const std::string& value : kinds->values)
             if (const Architecture* row = architectureNamed(value); row && splitsModel(row->kind))
                 scenario.architecture.kind = row->kind;
+    for (const auto& [name, variant] : plan.setups)
+        if (splitsModel(variant.architecture.kind))
+            scenario.architecture.kind = variant.architecture.kind;
     return scenario;
 }
 
@@ -324,6 +327,10 @@ QString sweepHalfText(const std::string& column, const Estimate& estimate) {
     const double factor = sweepColumnFactor(column), half = factor * *estimate.halfWidth;
     return QStringLiteral("± %1").arg(
         QLocale().toString(half, 'f', digitsOf(factor * estimate.mean, half)));
+}
+
+bool isSharedBatch(const SweepPlan& plan, const std::string& path) {
+    return path == "training.batch" && splitsModel(scenarioForPhrases(plan).architecture.kind);
 }
 
 QString sweepValuePhrase(const std::string& path, const std::string& value, const SweepPlan& plan) {

@@ -34,6 +34,8 @@ double sweepColumnFactor(const std::string& column);
 /// "6.72", as many digits as its interval leaves any meaning; `half` follows as "± 0.20".
 QString sweepMeanText(const std::string& column, const Estimate& estimate);
 QString sweepHalfText(const std::string& column, const Estimate& estimate);
+/// Whether this is the batch size of a sweep in which the workers of a split model share it.
+bool isSharedBatch(const SweepPlan& plan, const std::string& path);
 /// "8 workers", "ring": a value where nobody says which field it is of.
 QString sweepValuePhrase(
     const std::string& path, const std::string& value, const SweepPlan& plan = {});
