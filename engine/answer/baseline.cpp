@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/answer/baseline.h"
 
+#include "engine/answer/caveats.h"
 #include "engine/catalog/catalog.h"
 #include "engine/scenario/architectures.h"
 #include "engine/scenario/code/python_code.h"
@@ -28,39 +29,32 @@ struct BaselineText {
     Q_DECLARE_TR_FUNCTIONS(Baseline)
 };
 
-/// With the compression and overlap of `current`; none if that architecture cannot have them. In a
-/// timing study, a rival may lack the overlap, which caveatText() then says.
+/// What the user gets by choosing that architecture, but with the compression of `current`. Only
+/// overlap and nodes may differ, where one side lacks them.
 std::optional<ScenarioRequest> rivalRequest(
     ArchitectureKind kind, const ScenarioRequest& chosen, const Scenario& current) {
-    const auto withSameOptions = [&current](Scenario other) {
-        other.architecture.compression = current.architecture.compression;
-        if (supports(current, Capability::Training)
-            || other.architecture.overlap > current.architecture.overlap)
-            other.architecture.overlap = current.architecture.overlap;
-        return other;
-    };
-    ScenarioRequest undone = chosen.under(kind);
-    Adaptation other = undone.adapted();
-    if (const Scenario wanted = withSameOptions(other.scenario); wanted != other.scenario) {
-        undone = undone.withEdit(other.scenario, wanted);
-        other = undone.adapted();
+    ScenarioRequest rival = chosen.withArchitecture(kind);
+    Adaptation other = rival.adapted();
+    const Compression compression = current.architecture.compression;
+    if (other.scenario.architecture.compression != compression) {
+        Scenario wanted = other.scenario;
+        wanted.architecture.compression = compression;
+        rival = rival.withEdit(other.scenario, wanted);
+        other = rival.adapted();
     }
-    return isFairRival(current, other) && withSameOptions(other.scenario) == other.scenario
-        ? std::optional(undone)
+    const bool isFair = spansRacks(kind) || !current.cluster.gpusPerNode
+        ? isFairRival(current, other)
+        : other.errors.empty() && isFairRival(other.scenario, {.scenario = current});
+    return isFair && other.scenario.architecture.compression == compression
+            && other.scenario.model == current.model
+        ? std::optional(rival)
         : std::nullopt;
 }
 
 /// An entry of the training list can change both the optimizer and the split of the data. The
-/// baseline then differs only in the split. A choice that rules out overlap ends it for both.
+/// baseline then differs only in the split.
 ScenarioRequest withSettingUndone(
     const ScenarioRequest& before, const ScenarioRequest& chosen, const Scenario& current) {
-    if (const Scenario earlier = before.adapted().scenario;
-        earlier.architecture.overlap > current.architecture.overlap
-        && before.scenario().architecture.overlap == chosen.scenario().architecture.overlap) {
-        Scenario plain = earlier;
-        plain.architecture.overlap = current.architecture.overlap;
-        return before.withEdit(earlier, plain);
-    }
     Scenario other = current;
     other.data.deal = before.scenario().data.deal;
     return other.data == current.data || before.scenario().training == chosen.scenario().training
@@ -97,20 +91,33 @@ std::optional<Scenario> validScenario(const ScenarioRequest& request) {
     return std::move(adapted.scenario);
 }
 
+/// They decide only the duration that the answer states, so they never set two setups apart.
+Scenario withTrainingTokensOf(const Scenario& own, Scenario other) {
+    if (own.model.transformer && other.model.transformer)
+        other.model.transformer->trainingTokens = own.model.transformer->trainingTokens;
+    return other;
+}
+
 std::optional<Baseline> baselineOf(
-    const std::optional<ScenarioRequest>& request, const Scenario& own) {
-    const std::optional<Scenario> other = request ? validScenario(*request) : std::nullopt;
-    if (!request || !other || haveSameSettings(*other, own))
+    const std::optional<ScenarioRequest>& request, const ComparedSetup& setup) {
+    const std::optional<Scenario> valid = request ? validScenario(*request) : std::nullopt;
+    if (!request || !valid)
         return std::nullopt;
-    return Baseline{*request, *other, baselineName(*other, own)};
+    const Scenario &own = setup.scenario, other = withTrainingTokensOf(own, *valid);
+    if (haveSameSettings(other, own))
+        return std::nullopt;
+    QString name = baselineName(other, own);
+    // Choosing that architecture would bring the compression back.
+    if (const ArchitectureKind kind = other.architecture.kind; kind != own.architecture.kind
+        && other.architecture.compression == own.architecture.compression
+        && setup.request.under(kind).adapted().scenario.architecture.compression
+            != other.architecture.compression)
+        name += QStringLiteral(", ")
+            + settingText("architecture.compression", other, NameStyle::Brief);
+    return Baseline{*request, other, name};
 }
 
 std::optional<ScenarioRequest> rivalOf(ArchitectureKind kind, const ComparedSetup& setup) {
-    // Split as it is, a shallow MLP would rank them differently than choosing that architecture
-    // does.
-    if (splitsModel(kind)
-        && setup.request.withArchitecture(kind).scenario().model != setup.request.scenario().model)
-        return std::nullopt;
     return kind != setup.scenario.architecture.kind
             && supports(setup.scenario, Capability::Reconfiguration)
         ? rivalRequest(kind, setup.request, setup.request.adapted().scenario)
@@ -161,49 +168,18 @@ QString requirementText(const Scenario& scenario) {
         : QString();
 }
 
-bool differInUnusedNetwork(Scenario baseline, const Scenario& current) {
-    const ClusterSettings& cluster = current.cluster;
-    if (!cluster.gpusPerNode || rackCount(cluster) > 1
-        || networkSpeed(baseline.cluster) == networkSpeed(cluster))
-        return false;
-    baseline.cluster.betweenRacks = cluster.betweenRacks;
-    return haveSameSettings(baseline, current);
-}
-
-/// The request has nodes with several GPUs, which its architecture does not support.
-bool losesNodes(const ScenarioRequest& request, const Scenario& adapted) {
-    return request.scenario().cluster.gpusPerNode > 1 && !adapted.cluster.gpusPerNode;
-}
-
-/// What the lists do not show, but the result depends on. Only the most important, to fit one line.
-QString caveatText(const ComparedSetup& setup) {
-    constexpr int maxValidatedShards = 256;
-    const Scenario& own = setup.scenario;
-    const Scenario& other = setup.baseline ? setup.baseline->scenario : own;
-    const ArchitectureSettings &ours = own.architecture, &theirs = other.architecture;
-    if (memoryExcess(own))
-        return {};
-    if (differInUnusedNetwork(other, own))
-        return BaselineText::tr("All workers share one node, so they do not use the network.");
-    if (losesNodes(setup.request, own) && hasServers(ours.kind))
-        return BaselineText::tr("Each GPU has its own link here. Summing within each node first "
-                                "would divide the server traffic by %1.")
-            .arg(setup.request.scenario().cluster.gpusPerNode.value_or(1));
-    if (losesNodes(setup.request, own) && ours.kind != theirs.kind)
-        return BaselineText::tr("Here each GPU has its own network link, also in the baseline.");
-    if (ours.overlap != Overlap::None && theirs.overlap == Overlap::None
-        && (ours.kind != theirs.kind || ours.zeroStage != theirs.zeroStage))
-        return BaselineText::tr("The baseline does not overlap communication.");
-    if (supports(own, Capability::GpuCosts) && zeroStageOf(own) == 3
-        && own.cluster.workers > maxValidatedShards)
-        return BaselineText::tr("The ZeRO-3 estimate is optimistic above %1 GPUs.")
-            .arg(maxValidatedShards);
-    if (own.training.recompute == Recompute::Full
-        && setup.request.scenario().training.recompute != Recompute::Full)
-        return BaselineText::tr("Activations are recomputed to save memory.");
-    if (own.cluster.gpusPerNode && own.cluster.workers > 1 && rackCount(own.cluster) == 1)
-        return BaselineText::tr("All workers share one node.");
-    return {};
+/// The settings of `other` that `own` cannot have. The cause and the note name these instead.
+PathSet unsupportedPaths(const Scenario& own, const Scenario& other) {
+    PathSet paths;
+    if (lacksOverlapOf(own, other))
+        paths.insert("architecture.overlap");
+    if (lacksNodesOf(own, other))
+        for (const std::string& path : changedPaths(own, other))
+            if (path == "cluster.gpus_per_node" || path.starts_with("cluster.between_racks")
+                || (networkSpeed(own.cluster) == networkSpeed(other.cluster)
+                    && (path == "cluster.bandwidth_bits_per_s" || path == "cluster.latency_s")))
+                paths.insert(path);
+    return paths;
 }
 
 /// Empty unless one MLP sends gradients of two sizes, as What if allows.
@@ -224,19 +200,18 @@ ComparedSetup::ComparedSetup(ScenarioRequest asked, BaselineChoice wanted)
     , scenario(request.adapted().scenario) {
     clearPlans(scenario);
     if (choice.heldRival)
-        baseline = baselineOf(rivalOf(*choice.heldRival, *this), scenario);
+        baseline = baselineOf(rivalOf(*choice.heldRival, *this), *this);
     const bool isHeld = baseline.has_value();
     if (baseline)
         baseline->isHeld = true;
     else
-        baseline = baselineOf(choice.chosen, scenario);
+        baseline = baselineOf(choice.chosen, *this);
     if (!isHeld && choice.heldRival && choice.heldRival != scenario.architecture.kind)
         note = BaselineText::tr("%1 cannot have these settings, so it is not the baseline.")
                    .arg(heldRivalName(*choice.heldRival));
     else if (!baseline && choice.isUndoImpossible)
         note = BaselineText::tr("Undoing the last change alone gives no fair baseline.");
-    else
-        note = caveatText(*this);
+    note = (QStringList{note} + caveats(*this)).join(u' ').trimmed();
 }
 
 ComparedSetup ComparedSetup::holding(std::optional<ArchitectureKind> rival) const {
@@ -252,7 +227,7 @@ bool changesWorkload(const ScenarioRequest& before, const ScenarioRequest& chose
 
 ComparedSetup afterChoice(const ComparedSetup& before, const ScenarioRequest& chosen) {
     ComparedSetup alone(chosen);
-    if (haveSameSettings(alone.scenario, before.scenario))
+    if (haveSameSettings(alone.scenario, withTrainingTokensOf(alone.scenario, before.scenario)))
         return ComparedSetup(chosen, withSameScaling(before, chosen));
     if (changesWorkload(before.request, chosen))
         return alone;
@@ -283,7 +258,7 @@ std::vector<BaselineEntry> baselineEntries(const ComparedSetup& setup) {
     std::vector<BaselineEntry> entries;
     QStringList names;
     for (const auto& request : {now.undone, now.chosen, withFewestWorkers(setup.request)}) {
-        const std::optional<Baseline> other = baselineOf(request, setup.scenario);
+        const std::optional<Baseline> other = baselineOf(request, setup);
         const QString name = other ? other->name : QString();
         if (!entries.empty() && (!other || std::ranges::count(names, name) > 0))
             continue;
@@ -322,6 +297,8 @@ QString baselineName(const Scenario& baseline, const Scenario& current) {
             = {"cluster.gradient_bytes", "cluster.gradient_bits", "cluster.segment_bytes"};
     if (!supports(current, Capability::Training)) // they follow from the other settings
         options.ignored.insert("training.steps");
+    options.ignored.merge(unsupportedPaths(current, baseline));
+    options.ignored.merge(unsupportedPaths(baseline, current));
     if (differInUnusedNetwork(baseline, current))
         return QCoreApplication::translate("Tried", "with %1").arg(networkName(baseline));
     if (isSetting && !baseline.cluster.emulate && current.cluster.emulate)

@@ -25,7 +25,8 @@ bool haveSameWorkload(const Scenario&, const Scenario&);
 /// Whether their epochs do the same work, or their steps if isTimedPerStep().
 bool doSameWork(const Scenario&, const Scenario&);
 bool haveSameRacks(const Scenario&, const Scenario&);
-/// Whether `rival` is valid and has the workers, racks and global batch of `own`.
+/// Whether `rival` is valid and has the workers, racks and global batch of `own`. It may keep
+/// multi-GPU nodes that the architecture of `own` does not support.
 bool isFairRival(const Scenario& own, const Adaptation& rival);
 
 /// Whether both compute mathematically the same updates, so that their accuracies can differ only

@@ -45,7 +45,7 @@ CurveRequests CurveSelection::curvesFor(
     };
     Scenario oneServer = setup.scenario();
     oneServer.architecture.servers = 1;
-    for (const ArchitectureKind kind : standardArchitectures(own))
+    for (const ArchitectureKind kind : standardArchitectures(setup.scenario()))
         addRival(setup.withValues(oneServer, {}).under(kind));
     addRival(setup.under(ArchitectureKind::Hierarchical));
     for (const Scenario& pinned : m_pinned | std::views::values)

@@ -36,6 +36,10 @@ bool hasMlp(const Scenario& scenario) {
     return supports(scenario, Capability::Training) && !scenario.cluster.gradientBytes;
 }
 
+bool hasMultiGpuNodes(const Scenario& scenario) {
+    return scenario.cluster.gpusPerNode > 1;
+}
+
 /// A transformer's layout states its own batch, and so does a script.
 bool scalesWithWorkers(const Scenario& scenario) {
     return supports(scenario, Capability::Reconfiguration) && !scenario.model.transformer;
@@ -365,7 +369,7 @@ ScenarioRequest ScenarioRequest::under(ArchitectureKind kind) const {
     ScenarioRequest request = *this;
     if (kind == m_architecture)
         return request;
-    if (rackCount(m_scenario.cluster) > 1)
+    if (rackCount(m_scenario.cluster) > 1 && !hasMultiGpuNodes(m_scenario))
         request.takeRacks(adapted().scenario.cluster);
     request.m_architecture = kind;
     request.m_latest.clear();
@@ -399,11 +403,11 @@ ScenarioRequest ScenarioRequest::withWorkers(int workers) const {
 ScenarioRequest ScenarioRequest::settled() const {
     const Scenario shown = adapted().scenario;
     ScenarioRequest request = *this;
-    request.takeRacks(shown.cluster);
+    if (!hasMultiGpuNodes(m_scenario))
+        request.takeRacks(shown.cluster);
     if (shown.cluster.stragglers.empty())
         request.m_scenario.cluster.stragglers.clear();
     ArchitectureSettings& options = request.m_scenario.architecture;
-    options.overlap = shown.architecture.overlap;
     options.compression = shown.architecture.compression;
     if (!hasServers(m_architecture))
         options.servers = 1;
@@ -461,8 +465,17 @@ ScenarioRequest ScenarioRequest::withEdit(const Scenario& shown, const Scenario&
         return request;
     if (paths.contains("cluster.gpus_per_node")) // nodes replace the racks that it would get
         request.takeRacks(edited.cluster);
+    Scenario values = edited;
+    // An architecture without nodes shows their network as the link of each worker.
+    if (hasMultiGpuNodes(request.m_scenario) && !edited.cluster.gpusPerNode) {
+        values.cluster.betweenRacks.bandwidthBitsPerS = edited.cluster.bandwidthBitsPerS;
+        values.cluster.betweenRacks.latencyS = edited.cluster.latencyS;
+        for (const std::string field : {"bandwidth_bits_per_s", "latency_s"})
+            if (!isEdited("cluster." + field) && paths.erase("cluster." + field) > 0)
+                paths.insert("cluster.between_racks." + field);
+    }
     for (const std::string& path : paths) {
-        copySetting(path, edited, request.m_scenario);
+        copySetting(path, values, request.m_scenario);
         request.m_kept.erase(path);
     }
     if (scalesWithWorkers(edited)

@@ -1,0 +1,163 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/answer/caveats.h"
+
+#include "engine/scenario/architectures.h"
+#include "engine/scenario/presets/cluster_links.h"
+#include "engine/scenario/presets/workload_presets.h"
+#include "engine/scenario/schema/settings.h"
+#include "engine/scenario/transformer/transformer.h"
+#include "engine/scenario/transformer/transformer_links.h"
+#include "engine/scenario/transformer/transformer_memory.h"
+#include "engine/scenario/validation/unused_settings.h"
+#include "engine/scenario/workload.h"
+#include "engine/setup/setting_text.h"
+#include "engine/words/number_text.h"
+
+#include <QCoreApplication>
+
+namespace ringside {
+
+namespace {
+
+struct CaveatText {
+    Q_DECLARE_TR_FUNCTIONS(Baseline)
+};
+
+/// What Ringside does not model for `own`, although `other` has it.
+QString unmodelledText(const Scenario& own, const Scenario& other, const QString& subject) {
+    const bool lacksOverlap = lacksOverlapOf(own, other);
+    if (!lacksNodesOf(own, other))
+        return lacksOverlap ? CaveatText::tr("Ringside models %1 without overlap.").arg(subject)
+                            : QString();
+    return (lacksOverlap
+            ? CaveatText::tr("Ringside models %1 without overlap, and with one network link per "
+                             "GPU instead of one per %2 GPUs.")
+            : CaveatText::tr(
+                "Ringside models %1 with one network link per GPU instead of one per %2 GPUs."))
+        .arg(subject, countText(other.cluster.gpusPerNode.value_or(1)));
+}
+
+QStringList nodesText(Scenario asked, const Scenario& own, const Scenario* baseline) {
+    const QString subject = CaveatText::tr("this setup");
+    if (baseline && differInUnusedNetwork(*baseline, own))
+        return {CaveatText::tr("All workers share one node, so they do not use the network.")};
+    if (lacksNodesOf(own, asked) && hasServers(own.architecture.kind))
+        return {CaveatText::tr("Each GPU has its own link here. Summing within each node first "
+                               "would divide the server traffic by %1.")
+                    .arg(asked.cluster.gpusPerNode.value_or(1))};
+    asked.architecture.overlap = own.architecture.overlap; // it matters only against a baseline
+    QStringList sentences{unmodelledText(own, baseline ? *baseline : asked, subject)};
+    if (baseline)
+        sentences << unmodelledText(*baseline, own, CaveatText::tr("the baseline"));
+    if (own.cluster.gpusPerNode && own.cluster.workers > 1 && rackCount(own.cluster) == 1)
+        sentences << CaveatText::tr("All workers share one node.");
+    return sentences;
+}
+
+/// A real model's compute time is published for one batch size, and scaled linearly to others.
+QString smallBatchText(const Scenario& scenario) {
+    const WorkloadPreset* preset = workloadPresetOf(scenario);
+    return preset && 4 * std::int64_t{scenario.training.batch} < preset->batch
+        ? CaveatText::tr(
+            "The time for a batch of %1 is optimistic: it is scaled down from a batch of %2, "
+            "but small batches use a GPU less efficiently.")
+              .arg(countText(scenario.training.batch), countText(preset->batch))
+        : QString();
+}
+
+/// Explains why a faster network gains a transformer less than its rate suggests.
+QString linkEfficiencyText(const Scenario& own, const Scenario& baseline) {
+    const LinkSpeed link = networkSpeed(own.cluster);
+    if (!supports(own, Capability::GpuCosts) || rackCount(own.cluster) == 1
+        || link.bandwidthBitsPerS == networkSpeed(baseline.cluster).bandwidthBitsPerS)
+        return {};
+    constexpr double notableLoss = 0.8;
+    const double share
+        = 8 * TransformerLinks(own).between.bytesPerS / nominalBandwidth(clusterNetworks(), link);
+    return share < notableLoss
+        ? CaveatText::tr("Training is assumed to reach %1 of this network's rate.")
+              .arg(shareText(share))
+        : QString();
+}
+
+/// The settings that differ from the baseline's although the user has changed something else.
+QStringList sideEffects(const ComparedSetup& setup, const Baseline& baseline) {
+    const Scenario &own = setup.scenario, &other = baseline.scenario;
+    const PathSet chosen = changedPaths(baseline.request.scenario(), setup.request.scenario()),
+                  differing = changedPaths(other, own);
+    QStringList sentences;
+    const auto add = [&sentences](const QString& ours, const QString& theirs) {
+        sentences << CaveatText::tr("This also means %1 instead of %2.").arg(ours, theirs);
+    };
+    if (own.architecture.kind != other.architecture.kind
+        || differing.size() - differing.count("training.steps") < 2)
+        return sentences;
+    for (const char* path : {"architecture.microbatches", "architecture.quorum", "cluster.racks"})
+        if (differing.contains(path) && !chosen.contains(path) && takesEffect(*setting(path), own)
+            && takesEffect(*setting(path), other))
+            add(settingText(path, own, NameStyle::Brief), bareSettingText(path, other));
+    if (setup.request.fixedGlobalBatch() > 0 && own.cluster.workers != other.cluster.workers
+        && batchPerWorker(own) != batchPerWorker(other) && !own.model.transformer)
+        add(CaveatText::tr("a batch of %1 per worker").arg(countText(batchPerWorker(own))),
+            countText(batchPerWorker(other)));
+    return sentences;
+}
+
+QStringList sharedCaveats(const Scenario& asked, const Scenario& own, const Scenario* baseline) {
+    constexpr int maxValidatedShards = 256;
+    if (memoryExcess(own))
+        return {};
+    const bool isBaselineSmaller = baseline && baseline->training.batch < own.training.batch;
+    QStringList sentences = QStringList{smallBatchText(isBaselineSmaller ? *baseline : own)}
+        + nodesText(asked, own, baseline);
+    if (supports(own, Capability::GpuCosts) && zeroStageOf(own) == 3
+        && own.cluster.workers > maxValidatedShards)
+        sentences << CaveatText::tr("The ZeRO-3 estimate is optimistic above %1 GPUs.")
+                         .arg(maxValidatedShards);
+    if (own.training.recompute == Recompute::Full && asked.training.recompute != Recompute::Full)
+        sentences << CaveatText::tr("Activations are recomputed to save memory.");
+    if (baseline)
+        sentences << linkEfficiencyText(own, *baseline);
+    QStringList said;
+    for (const QString& sentence : sentences)
+        if (!sentence.isEmpty())
+            said << sentence;
+    return said;
+}
+
+} // namespace
+
+QStringList caveats(const ComparedSetup& setup) {
+    const std::optional<Baseline>& baseline = setup.baseline;
+    return (baseline ? sideEffects(setup, *baseline) : QStringList())
+        + sharedCaveats(
+            setup.request.scenario(), setup.scenario, baseline ? &baseline->scenario : nullptr);
+}
+
+QStringList caveats(const Scenario& asked, const Scenario& adapted) {
+    return sharedCaveats(asked, adapted, nullptr);
+}
+
+bool lacksOverlapOf(const Scenario& own, const Scenario& other) {
+    if (own.architecture.overlap != Overlap::None || other.architecture.overlap == Overlap::None)
+        return false;
+    Scenario overlapped = own;
+    overlapped.architecture.overlap = Overlap::WithinStep;
+    return adapt(overlapped, own.architecture.kind).scenario.architecture.overlap == Overlap::None;
+}
+
+bool lacksNodesOf(const Scenario& own, const Scenario& other) {
+    return other.cluster.gpusPerNode > 1 && !own.cluster.gpusPerNode
+        && !spansRacks(own.architecture.kind);
+}
+
+bool differInUnusedNetwork(Scenario baseline, const Scenario& current) {
+    const ClusterSettings& cluster = current.cluster;
+    if (!cluster.gpusPerNode || rackCount(cluster) > 1
+        || networkSpeed(baseline.cluster) == networkSpeed(cluster))
+        return false;
+    baseline.cluster.betweenRacks = cluster.betweenRacks;
+    return haveSameSettings(baseline, current);
+}
+
+} // namespace ringside
