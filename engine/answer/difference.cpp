@@ -4,8 +4,9 @@
 #include "engine/answer/step_profile.h"
 #include "engine/scenario/architectures.h"
 #include "engine/scenario/cluster/stragglers.h"
+#include "engine/scenario/partition/parallel_grid.h"
 #include "engine/scenario/presets/cluster_links.h"
-#include "engine/scenario/presets/workload_presets.h"
+#include "engine/scenario/transformer/transformer.h"
 #include "engine/scenario/transformer/transformer_memory.h"
 #include "engine/scenario/workload.h"
 #include "engine/words/catalog_words.h"
@@ -50,7 +51,19 @@ bool waitsForNone(const Scenario& scenario) {
         || (updatesOnArrival(settings.kind) && !settings.stalenessBound);
 }
 
-/// Each rule gives a clause, or nothing if it does not explain this pair.
+bool isLink(StepPart part) {
+    return part == StepPart::Latency || part == StepPart::Transfer;
+}
+
+/// Whether `own` becomes `other` by taking over the setting at `path`.
+bool differOnlyIn(const char* path, Scenario own, const Scenario& other) {
+    copySetting(path, other, own);
+    own.training.steps = other.training.steps; // a timing study's length follows from the rest
+    return haveSameSettings(own, other);
+}
+
+/// Names the parts of a step that change most, each with its reason. A rule gives a clause, or
+/// nothing if it does not explain this pair.
 class DifferenceWriter {
     Q_DECLARE_TR_FUNCTIONS(Difference)
 public:
@@ -65,114 +78,186 @@ public:
                 m_main = part;
     }
 
-    QString sentence() const {
+    QString clause(bool isBrief = false) const {
         if (globalBatch(m_own.scenario) != globalBatch(m_other.scenario))
-            return steps() + u'.';
+            return steps();
         for (const auto rule : {&DifferenceWriter::learning, &DifferenceWriter::computeTime,
-                 &DifferenceWriter::hiddenDelay, &DifferenceWriter::lateGradients,
-                 &DifferenceWriter::stragglers, &DifferenceWriter::communication})
-            if (const QString clause = (this->*rule)(); !clause.isEmpty())
-                return capital(
-                           bothLackOverlap() ? tr("%1 (both without overlap)").arg(clause) : clause)
-                    + u'.';
-        return capital(largestParts()) + u'.';
+                 &DifferenceWriter::addedStragglers, &DifferenceWriter::lateGradients,
+                 &DifferenceWriter::overlap, &DifferenceWriter::tie})
+            if (const QString text = (this->*rule)(); !text.isEmpty())
+                return text;
+        return isBrief ? mainClause() : largestParts();
+    }
+
+    /// For two sides that differ in more than overlap, which one of them had until it was removed.
+    /// `hidden` is the time per step that it saved that side.
+    QString withRemovedOverlap(double hidden, bool wasOwn) const {
+        if (std::abs(hidden) < 0.002 * (wasOwn ? m_own : m_other).seconds)
+            return clause();
+        const QString text = hidden < 0 ? ofSide(wasOwn, bucketLatency(-hidden))
+            : wasOwn ? tr("only this setup overlaps communication, which hides %1 per step")
+                           .arg(durationText(hidden))
+                     : tr("only the baseline overlaps communication, which hides %1 per step")
+                           .arg(durationText(hidden));
+        if (std::abs(longer()) < 0.25 * std::abs(hidden))
+            return text;
+        return ((wasOwn ? -hidden : hidden) * longer() > 0 ? both() : contrast())
+            .arg(clause(true), text);
     }
 
 private:
-    double longer() const { return m_own.seconds - m_other.seconds; }
-    bool isWithin(double share) const { return std::abs(longer()) < share * m_other.seconds; }
-    bool isTie() const { return isWithin(0.005); }
-    double change(StepPart part) const {
-        const bool areBothEager = isEager(m_settings.kind) && isEager(m_otherSettings.kind);
-        return hasOtherKind() && !areBothEager ? costOf(m_own, part) - costOf(m_other, part)
-                                               : m_own.part(part) - m_other.part(part);
+    static QString both() { return tr("%1, and %2"); }
+    static QString contrast() { return tr("%1, but %2"); }
+    static QString ofSide(bool isOwn, const QString& text) {
+        return isOwn || text.isEmpty() ? text : tr("in the baseline, %1").arg(text);
     }
-    bool agrees(double own, double other) const {
-        return differNotably(own, other) && (own - other) * longer() > 0;
-    }
-    bool hasOtherKind() const { return m_settings.kind != m_otherSettings.kind; }
-
-    bool skipsSlowWorkers() const {
-        return isEager(m_settings.kind) && waitsForNone(m_own.scenario)
-            && waitsForAll(m_other.scenario) && hasSlowWorkers(m_own.scenario) && longer() < 0;
-    }
-
-    /// Real models overlap by default, but a baseline does not if the technique cannot.
-    bool bothLackOverlap() const {
-        return workloadPresetOf(m_own.scenario) && !supports(m_own.scenario, Capability::GpuCosts)
-            && (hasOtherKind() || m_settings.zeroStage != m_otherSettings.zeroStage)
-            && m_settings.overlap == Overlap::None && m_otherSettings.overlap == Overlap::None;
-    }
-
     static QString slowest(const Scenario& scenario) {
         const std::vector<Rank> slower = slowerWorkers(scenario);
         return slower.size() == 1 ? shortName(slower.front(), scenario.cluster.workers)
                                   : tr("the slowest worker");
     }
-
-    /// Stragglers that save time do so by hiding communication.
-    static double costOf(const StepProfile& side, StepPart part) {
-        const double hidden
-            = part == StepPart::Communication ? std::min(0.0, side.part(StepPart::Stragglers)) : 0;
-        return std::max(0.0, side.part(part) + hidden);
+    static QString bucketLatency(double seconds) {
+        return tr("overlap costs %1 per step, because each bucket pays the latency again")
+            .arg(durationText(seconds));
     }
 
-    QString mainPart() const { return partText(isTie() ? StepPart::Communication : m_main); }
+    QString nobodyWaits() const { return tr("nobody waits for %1").arg(slowest(m_own.scenario)); }
+    double longer() const { return m_own.seconds - m_other.seconds; }
+    bool isWithin(double share) const { return std::abs(longer()) < share * m_other.seconds; }
+    bool isTie() const { return isWithin(0.005); }
+    double change(StepPart part) const { return m_own.part(part) - m_other.part(part); }
+    /// Whether a quantity changes in the same direction as that part.
+    bool explains(double own, double other, StepPart part) const {
+        return differNotably(own, other) && (own - other) * change(part) > 0;
+    }
+    const StepProfile& cheaper(StepPart part) const { return change(part) < 0 ? m_own : m_other; }
+    bool hasOtherKind() const { return m_settings.kind != m_otherSettings.kind; }
+    bool hasSameWorkers() const {
+        const ClusterSettings &own = m_own.scenario.cluster, &other = m_other.scenario.cluster;
+        return own.stragglers == other.stragglers && own.compute.kind == other.compute.kind;
+    }
+    bool hasSameNetwork() const {
+        return networkSpeed(m_own.scenario.cluster) == networkSpeed(m_other.scenario.cluster);
+    }
 
-    /// With the second part if the first explains less than two thirds.
+    QString mainClause() const {
+        if (const QString text = reason(m_main); !text.isEmpty())
+            return text;
+        if (m_main == StepPart::Stragglers && waitsForNone(m_own.scenario)
+            && waitsForNone(m_other.scenario) && hasSlowWorkers(m_own.scenario))
+            return contrast().arg(nobodyWaits(), amount(m_main));
+        const QString text = quantity(m_main);
+        return text.isEmpty() ? amount(m_main) : tr("%1, so %2").arg(text, amount(m_main));
+    }
+
+    /// With the second part if that changes by at least a third as much.
     QString largestParts() const {
-        const ClusterSettings& cluster = m_own.scenario.cluster;
-        if (m_main == StepPart::TensorAllreduces && longer() > 0
-            && !hasFeature(m_settings.kind, HasStages)
-            && cluster.workers / replicaCount(m_own.scenario)
-                > cluster.gpusPerNode.value_or(cluster.workers))
-            return tr("%1, because they cross the network between nodes").arg(mainPart());
-        for (std::size_t index = 0; index < m_own.parts.size() && !isTie(); ++index)
+        const bool coversBothLinks = isLink(m_main) && !reason(m_main).isEmpty()
+            && reason(StepPart::Latency) == reason(StepPart::Transfer);
+        std::optional<StepPart> second;
+        for (std::size_t index = 0; index < m_own.parts.size(); ++index)
             if (const auto part = static_cast<StepPart>(index); part != m_main
-                && part != StepPart::Communication && change(m_main) / longer() < 0.67
-                && change(part) / longer() > 0.3)
-                return tr("%1, and %2").arg(mainPart(), partText(part));
-        for (std::size_t index = 0; index < m_own.parts.size() && !isTie(); ++index)
-            if (const auto part = static_cast<StepPart>(index); change(m_main) / longer() > 1.5
-                && change(part) / change(m_main) < -0.33
-                && std::abs(change(part)) > 0.02 * m_own.seconds)
-                return tr("%1, but %2").arg(mainPart(), partText(part));
-        return mainPart();
+                && !(coversBothLinks && isLink(part))
+                && std::abs(change(part)) > std::abs(second ? change(*second) : change(m_main) / 3))
+                second = part;
+        if (!second)
+            return withUnchangedCost(mainClause());
+        const QString text = reason(*second);
+        return (change(*second) * change(m_main) > 0 ? tr("%1; also, %2")
+                                                     : tr("%1; on the other hand, %2"))
+            .arg(mainClause(), text.isEmpty() ? amount(*second) : text);
     }
 
-    QString partText(StepPart part) const {
-        const auto shown = [part](const StepProfile& side) {
-            return costOf(side, part)
-                + (part == StepPart::Communication ? side.part(StepPart::TensorAllreduces) : 0);
+    /// What limits the gain of a faster network.
+    QString withUnchangedCost(const QString& text) const {
+        if (hasSameNetwork() || m_settings != m_otherSettings || !reason(m_main).isEmpty())
+            return text;
+        if (const double wait = m_own.part(StepPart::Stragglers);
+            waitsForAll(m_own.scenario) && wait > 0.2 * m_own.seconds)
+            return tr("%1; waiting for %2 still adds %3")
+                .arg(text, slowest(m_own.scenario), durationText(wait));
+        const double compute = m_own.part(StepPart::Compute);
+        return differNotably(compute, m_other.part(StepPart::Compute))
+            ? text
+            : tr("%1; computation stays at %2").arg(text, durationText(compute));
+    }
+
+    QString amount(StepPart part) const {
+        const double own = std::max(0.0, m_own.part(part)),
+                     other = std::max(0.0, m_other.part(part));
+        if (own + other == 0)
+            return tr("a step takes %1 instead of %2")
+                .arg(durationText(m_own.seconds), durationText(m_other.seconds));
+        const auto isLossy = [](const StepProfile& side) {
+            return side.scenario.cluster.jitterS > 0 || side.scenario.cluster.loss > 0;
         };
-        const double own = shown(m_own), other = shown(m_other);
-        const LinkSpeed link = networkSpeed(m_own.scenario.cluster),
-                        otherLink = networkSpeed(m_other.scenario.cluster);
-        if (isTie() && link.latencyS != otherLink.latencyS
-            && link.bandwidthBitsPerS == otherLink.bandwidthBitsPerS)
-            return tr("latency is a negligible part of a step in both");
-        if (isTie() && std::max(own, other) < 0.02 * m_own.seconds)
-            return tr("communication adds under 2 % to a step in both");
-        if (isTie())
-            return tr("a step takes %1 in both").arg(durationText(m_own.seconds));
         const QStringList subjects{tr("computation takes %1"), tr("recomputation adds %1"),
             tr("the pipeline bubble adds %1"), tr("waiting for the largest stage adds %1"),
             tr("server updates add %1"), tr("tensor allreduces add %1"),
-            tr("communication adds %1"),
+            isLossy(m_own) || isLossy(m_other) ? tr("latency, jitter and packet loss add %1")
+                                               : tr("latency adds %1"),
+            tr("transfers add %1"),
             waitsForNone(m_own.scenario) && waitsForNone(m_other.scenario)
-                ? tr("making up for the slow workers' missing gradients adds %1")
+                ? tr("the gradients that slow workers do not finish cost %1")
                 : tr("slow workers add %1")};
         const QString subject = subjects.value(static_cast<qsizetype>(part));
-        const double negligible = 1e-3 * std::abs(longer());
-        if (other < negligible && own < negligible)
-            return tr("a step takes %1 instead of %2")
-                .arg(durationText(m_own.seconds), durationText(m_other.seconds));
-        if (own < negligible)
+        const double negligible = 1e-3 * std::abs(own - other);
+        if (own <= negligible)
             return subject.arg(tr("%1 per step in the baseline, and almost nothing here")
                                    .arg(durationText(other)));
         return subject.arg(other < negligible
                 ? tr("%1 per step").arg(durationText(own))
                 : tr("%1 per step instead of %2").arg(durationText(own), durationText(other)));
+    }
+
+    /// A clause that explains the change of a part without its time.
+    QString reason(StepPart part) const {
+        if (part == StepPart::Stragglers)
+            return hasSameWorkers() ? whoIsAwaited() : hiddenByLateWorkers();
+        if (!isLink(part))
+            return {};
+        if (!hasSameNetwork())
+            return part == StepPart::Latency ? hopLatency() : QString();
+        for (const auto rule : {&DifferenceWriter::gossipOverlap, &DifferenceWriter::period})
+            if (const QString text = (this->*rule)(part); !text.isEmpty())
+                return text;
+        if (part == StepPart::Transfer)
+            for (const auto rule : {&DifferenceWriter::asynchrony, &DifferenceWriter::serverLink,
+                     &DifferenceWriter::activations, &DifferenceWriter::compressedPush})
+                if (const QString text = (this->*rule)(); !text.isEmpty())
+                    return text;
+        return {};
+    }
+
+    /// A clause from which the time of a part follows.
+    QString quantity(StepPart part) const {
+        const Scenario &own = m_own.scenario, &other = m_other.scenario;
+        if (part == StepPart::Compute && supports(own, Capability::GpuCosts)) {
+            const auto slice = [](const Scenario& one) {
+                return 1.0 * microbatchSizeOf(one) / gridOf(one).tensorRanks;
+            };
+            return explains(slice(other), slice(own), part)
+                ? tr("the smaller its slice of a batch, the less efficient a GPU is")
+                : explains(zeroStageOf(other), zeroStageOf(own), part)
+                ? tr("the lower the ZeRO stage, the more values each GPU updates")
+                : QString();
+        }
+        if (part == StepPart::TensorAllreduces && change(part) > 0
+            && gridOf(own).tensorRanks > own.cluster.gpusPerNode.value_or(own.cluster.workers))
+            return tr("each layer is split across nodes");
+        if (!isLink(part) || !hasSameNetwork())
+            return {};
+        const ArchitectureSettings& faster = cheaper(part).scenario.architecture;
+        if (splitsModel(m_settings.kind) && !hasOtherKind()
+            && m_settings.schedule != m_otherSettings.schedule
+            && faster.schedule == PipelineSchedule::GPipe && m_own.sentBytes == m_other.sentBytes)
+            return tr("GPipe's forward passes never wait for a gradient to return");
+        const QString text = part == StepPart::Latency ? hops() : bytes();
+
+        if (text.isEmpty() && updatesOnArrival(m_settings.kind) && !hasOtherKind()
+            && explains(m_otherSettings.servers, m_settings.servers, part))
+            return tr("with more servers, a worker pulls one shard while it pushes another");
+        return text;
     }
 
     QString steps() const {
@@ -187,16 +272,16 @@ private:
         if (m_own.scenario.cluster.workers == 1 && m_own.serverGradients == 0 && !hasFewer)
             return tr("%1, although a single worker never waits").arg(count);
         if (m_own.scenario.cluster.workers == m_other.scenario.cluster.workers
-            && m_own.part(StepPart::Communication) > 0 && !splitsModel(m_settings.kind))
+            && m_own.communication() > 0 && !splitsModel(m_settings.kind))
             return tr("%1, with %2 of communication per step")
-                .arg(count, durationText(m_own.part(StepPart::Communication)));
+                .arg(count, durationText(m_own.communication()));
         if (isWithin(0.01))
             return tr("%1, at nearly the same time per step").arg(count);
         if (m_main == StepPart::Stragglers && !waitsForAll(m_own.scenario))
             return count;
-        const QString link = m_main == StepPart::Communication ? serverLink() : QString();
-        return (hasFewer == (longer() > 0) ? tr("%1, but %2") : tr("%1, and %2"))
-            .arg(count, link.isEmpty() ? mainPart() : link);
+        const QString link = m_main == StepPart::Transfer ? serverLink() : QString();
+        return (hasFewer == (longer() > 0) ? contrast() : both())
+            .arg(count, link.isEmpty() ? amount(m_main) : link);
     }
 
     QString learning() const {
@@ -206,41 +291,41 @@ private:
     }
 
     QString computeTime() const {
-        Scenario changed = m_other.scenario;
-        changed.cluster.compute = m_own.scenario.cluster.compute;
-        if (!haveSameSettings(changed, m_own.scenario)
-            || !agrees(m_own.part(StepPart::Compute), m_other.part(StepPart::Compute)))
+        if (!differOnlyIn("cluster.compute", m_own.scenario, m_other.scenario)
+            || !differNotably(m_own.part(StepPart::Compute), m_other.part(StepPart::Compute)))
             return {};
         const auto share = [](const StepProfile& side) {
-            return shareText(costOf(side, StepPart::Communication) / side.seconds);
+            return shareText(side.communication() / side.seconds);
         };
         return tr("the messages are the same, so communication takes %1 of a step instead of %2")
             .arg(share(m_own), share(m_other));
     }
 
-    QString hiddenDelay() const {
+    /// Only one side has slow workers, and nothing else differs.
+    QString addedStragglers() const {
         const Scenario &own = m_own.scenario, &other = m_other.scenario;
-        if (hasServers(m_settings.kind) && m_settings == m_otherSettings && waitsForAll(own)
-            && hasSlowWorkers(own) && haveSameSettings(withoutStragglers(own), other)
-            && (isTie() || longer() < 0))
-            return isTie()
-                ? tr("late workers compute while the others queue at the server, which hides the "
-                     "delay")
-                : tr("workers reach the server at different times, so its link is idle less often");
-        const bool hasGossip = familyOf(m_settings.kind) == Family::Gossip
-            || familyOf(m_otherSettings.kind) == Family::Gossip;
-        return hasGossip && hasOtherKind() && isTie() && slowerWorkers(own).size() == 1
-                && waitsForAll(own) && waitsForAll(other)
-            ? tr("with gossip too, the wait for %1 spreads to all workers").arg(slowest(own))
-            : QString();
+        if (!waitsForAll(own) || hasSlowWorkers(own) == hasSlowWorkers(other)
+            || !differOnlyIn("cluster.stragglers", own, other))
+            return {};
+        if (hasSlowWorkers(other))
+            return longer() < 0 && !isTie()
+                ? tr("no worker is slow, which saves %1 per step").arg(durationText(-longer()))
+                : QString();
+        if (longer() > 0 && !isTie())
+            return tr("the others wait for %1, which adds %2 to a step of %3")
+                .arg(slowest(own), durationText(longer()), durationText(m_other.seconds));
+        return !hasServers(m_settings.kind) ? QString()
+            : isTie()
+            ? tr("late workers compute while the others queue at the server, which hides the delay")
+            : tr("workers reach the server at different times, so its link is idle less often");
     }
 
     QString lateGradients() const {
         const auto isRing
             = [](ArchitectureKind kind) { return isEager(kind) || kind == ArchitectureKind::Ring; };
-        if (!isRing(m_settings.kind) || !isRing(m_otherSettings.kind)
-            || m_own.scenario.cluster != m_other.scenario.cluster
-            || m_own.sentBytes != m_other.sentBytes
+        if (!isRing(m_settings.kind) || !isRing(m_otherSettings.kind) || !hasSameWorkers()
+            || !hasSameNetwork() || m_own.sentBytes != m_other.sentBytes
+            || (!hasOtherKind() && m_own.scenario.cluster != m_other.scenario.cluster)
             || !(isEager(m_settings.kind) || isEager(m_otherSettings.kind))
             || !isWithin(minDifference))
             return {};
@@ -251,66 +336,80 @@ private:
             : QString();
     }
 
-    QString stragglers() const {
-        if (m_main != StepPart::Stragglers || isTie())
+    QString overlap() const {
+        if (m_settings.overlap == m_otherSettings.overlap
+            || !differOnlyIn("architecture.overlap", m_own.scenario, m_other.scenario))
             return {};
+        const bool isOn = m_settings.overlap > m_otherSettings.overlap;
+        const StepProfile &with = isOn ? m_own : m_other, &without = isOn ? m_other : m_own;
+        const double hidden = without.seconds - with.seconds;
+        if (isTie() && without.scenario.architecture.overlap != Overlap::None)
+            return tr("the next forward pass needs the layer that is sent last, so it hides "
+                      "nothing more");
+        if (hidden < 0 && !isTie()
+            && with.part(StepPart::Latency) - without.part(StepPart::Latency) > -hidden / 2)
+            return ofSide(isOn, bucketLatency(-hidden));
+        if (hidden <= 0 || isWithin(1e-4) || hidden > without.communication() * 1.001)
+            return {};
+        return ofSide(isOn,
+            with.communication() < 0.01 * hidden
+                ? tr("computation hides all %1 of communication per step").arg(durationText(hidden))
+                : tr("computation hides %1 of the %2 of communication per step")
+                      .arg(durationText(hidden), durationText(without.communication())));
+    }
+
+    /// Nothing if notable parts offset each other.
+    QString tie() const {
         const Scenario &own = m_own.scenario, &other = m_other.scenario;
-        if (longer() < 0 && hasFeature(m_settings.kind, HasStages)
-            && !splitsModel(m_otherSettings.kind)
-            && own.cluster.stragglers == other.cluster.stragglers)
-            return tr("%1, because the other stages keep working meanwhile").arg(mainPart());
-        if (own.cluster == other.cluster)
-            return whoIsAwaited();
-        const double cost = m_own.part(m_main), otherCost = m_other.part(m_main);
-        if (waitsForNone(own) && longer() > 0 && otherCost < 0
-            && (cost < -0.01 * m_own.seconds || cost > -otherCost / 2)
-            && own.cluster.stragglers != other.cluster.stragglers)
-            return tr("nobody waits for slow workers, but they finish fewer gradients");
-        if (isEager(m_settings.kind) && std::min(cost, otherCost) < -0.01 * m_own.seconds
-            && cost + otherCost < 0)
-            return cost < otherCost
-                ? tr("late workers keep computing during the allreduce, so less time is lost to it")
-                : tr("in the baseline, more workers are late and keep computing during the "
-                     "allreduce, so less time is lost to it");
-        if (!hasSlowWorkers(own) && otherCost > 0 && longer() < 0)
-            return tr("no worker is slow, which saves %1 per step").arg(durationText(otherCost));
-        if (own.cluster.stragglers == other.cluster.stragglers || !hasSlowWorkers(own))
+        if (updatesOnArrival(m_settings.kind) && isWithin(minDifference)
+            && differOnlyIn("architecture.servers", own, other))
+            return tr("workers take turns on the server's link, so their own links are the limit");
+        if (!isTie())
             return {};
-        if (waitsForNone(own))
-            return tr("nobody waits for %1, but the slowdown costs %2 of the gradients per second")
-                .arg(slowest(own),
-                    otherCost > 0 ? tr("%1 instead of %2")
-                                        .arg(shareText(std::max(0.0, cost) / m_own.seconds),
-                                            shareText(otherCost / m_other.seconds))
-                                  : shareText(std::max(0.0, cost) / m_own.seconds));
-        return waitsForAll(own) && !hasSlowWorkers(other) && cost > 0
-            ? tr("the others wait for %1, which adds %2 to a step of %3")
-                  .arg(slowest(own), durationText(cost), durationText(m_own.seconds - cost))
-            : QString();
+        if ((familyOf(m_settings.kind) == Family::Gossip)
+                != (familyOf(m_otherSettings.kind) == Family::Gossip)
+            && slowerWorkers(own).size() == 1 && waitsForAll(own) && waitsForAll(other))
+            return tr("with gossip too, the wait for %1 spreads to all workers").arg(slowest(own));
+        if (const auto pair = std::minmax(m_settings.schedule, m_otherSettings.schedule);
+            splitsModel(m_settings.kind) && !hasOtherKind() && pair.first == PipelineSchedule::GPipe
+            && pair.second == PipelineSchedule::OneFOneB)
+            return tr("GPipe and 1F1B have the same bubble, but GPipe stores more activations");
+        if (const double share = std::abs(change(m_main)) / m_own.seconds;
+            share > 0.005 || (share > 0.001 && m_main == StepPart::Latency && !hops().isEmpty()))
+            return {};
+        const LinkSpeed link = networkSpeed(own.cluster), otherLink = networkSpeed(other.cluster);
+        if (link.latencyS != otherLink.latencyS
+            && link.bandwidthBitsPerS == otherLink.bandwidthBitsPerS)
+            return tr("latency is a negligible part of a step in both");
+        if (const QString sent = sentBytes(); !sent.isEmpty()
+            && !supports(own, Capability::GpuCosts) && m_settings.overlap != Overlap::None
+            && m_otherSettings.overlap != Overlap::None)
+            return tr("%1, but computation hides the difference").arg(sent);
+        return std::max(m_own.communication(), m_other.communication()) < 0.02 * m_own.seconds
+            ? tr("communication adds under 2 % to a step in both")
+            : tr("a step takes %1 in both").arg(durationText(m_own.seconds));
     }
 
     QString whoIsAwaited() const {
         const Scenario &own = m_own.scenario, &other = m_other.scenario;
         const QString name = slowest(own);
         const Trigger trigger = triggerOf(m_settings.kind);
-        if (!hasOtherKind() && trigger == Trigger::Quorum
-            && m_settings.quorum != m_otherSettings.quorum)
-            return tr("a round waits for %1 workers instead of %2")
-                .arg(m_settings.quorum)
-                .arg(m_otherSettings.quorum);
         if (!hasOtherKind())
-            return {};
-        if (longer() > 0)
-            return waitsForAll(other) ? QString()
-                : waitsForAll(own)    ? tr("the others always wait for %1").arg(name)
-                : trigger == Trigger::Drawn
-                ? tr("a round waits for a random worker, which is sometimes a slow one")
+            return trigger == Trigger::Quorum && m_settings.quorum != m_otherSettings.quorum
+                ? tr("a round waits for %1 workers instead of %2")
+                      .arg(m_settings.quorum)
+                      .arg(m_otherSettings.quorum)
                 : QString();
+        if (change(StepPart::Stragglers) > 0)
+            return waitsForAll(own) && !waitsForAll(other)
+                ? tr("the others always wait for %1").arg(name)
+                : trigger == Trigger::Drawn && !waitsForAll(other)
+                ? tr("a round waits for a random worker, which is sometimes a slow one")
+                : ofSide(false, DifferenceWriter(m_other, m_own).whoIsAwaited());
         if (trigger == Trigger::First && isEager(m_otherSettings.kind) && !waitsForAll(other))
-            return tr("a round starts as soon as one worker is ready, whereas the baseline waits "
-                      "for more");
+            return tr("a round starts as soon as one worker is ready");
         if (waitsForNone(own))
-            return waitsForNone(other) ? QString() : tr("nobody waits for %1").arg(name);
+            return waitsForNone(other) ? QString() : nobodyWaits();
         if (!waitsForAll(other))
             return {};
         if (trigger == Trigger::Drawn)
@@ -325,107 +424,65 @@ private:
             : QString();
     }
 
-    QString communication() const {
-        if (m_main != StepPart::Communication && !isTie()
-            && !(m_main == StepPart::TensorAllreduces && hasOtherKind()))
-            return {};
-        if (networkSpeed(m_own.scenario.cluster) != networkSpeed(m_other.scenario.cluster))
-            return network();
-        if (m_own.scenario.cluster.stragglers != m_other.scenario.cluster.stragglers)
-            return {};
-        for (const auto rule :
-            {&DifferenceWriter::overlap, &DifferenceWriter::asynchrony,
-                &DifferenceWriter::serverLink, &DifferenceWriter::period, &DifferenceWriter::split})
-            if (const QString clause = (this->*rule)(); !clause.isEmpty())
-                return skipsSlowWorkers()
-                    ? tr("nobody waits for %1, and %2").arg(slowest(m_own.scenario), clause)
-                    : clause;
-        return hopsAndBytes();
+    QString hiddenByLateWorkers() const {
+        constexpr StepPart part = StepPart::Stragglers;
+        const auto exposed = [](const StepProfile& side) {
+            return durationText(
+                std::max(0.0, side.communication() + std::min(0.0, side.part(part))));
+        };
+        return isEager(cheaper(part).scenario.architecture.kind)
+                && m_own.part(part) + m_other.part(part) < 0
+            ? tr("the more the compute times vary, the more communication eager-SGD hides: %1 per "
+                 "step remain, instead of %2")
+                  .arg(exposed(m_own), exposed(m_other))
+            : QString();
     }
 
-    QString network() const {
+    QString compressedPush() const {
+        const QString sent = bytes();
+        return !sent.isEmpty() && hasServers(m_settings.kind)
+                && m_settings.compression != Compression::None
+            ? tr("%1, but the weights return uncompressed").arg(sent)
+            : QString();
+    }
+
+    QString hopLatency() const {
         const ClusterSettings &own = m_own.scenario.cluster, &other = m_other.scenario.cluster;
-        if (isTie() || m_settings != m_otherSettings)
-            return {};
-        if (own.loss != other.loss && own.jitterS != other.jitterS && own.latencyS != other.latencyS
-            && own.bandwidthBitsPerS != other.bandwidthBitsPerS)
-            return tr("%1, through bandwidth, latency, jitter and packet loss").arg(mainPart());
-        const double latency
-            = m_own.hops * (own.latencyS + own.jitterS - other.latencyS - other.jitterS);
-        if (rackCount(own) == 1 && rackCount(other) == 1 && m_own.hops > 1
-            && !hasLocalSteps(m_settings.kind) && own.latencyS != other.latencyS
-            && latency / longer() > 0.5) {
-            const QString hops = tr("each of a step's %1 hops has %2 of latency instead of %3")
-                                     .arg(threeDigits(m_own.hops), durationText(own.latencyS),
-                                         durationText(other.latencyS));
-            return own.bandwidthBitsPerS != other.bandwidthBitsPerS
-                ? tr("%1; the bandwidth differs too").arg(hops)
-                : hops;
-        }
-        if (const double wait = m_own.part(StepPart::Stragglers);
-            waitsForAll(m_own.scenario) && wait > 0.2 * m_own.seconds)
-            return tr("%1; waiting for %2 still adds %3")
-                .arg(mainPart(), slowest(m_own.scenario), durationText(wait));
-        const double compute = m_own.part(StepPart::Compute);
-        return differNotably(compute, m_other.part(StepPart::Compute))
-            ? QString()
-            : tr("%1; computation stays at %2").arg(mainPart(), durationText(compute));
+        return rackCount(own) == 1 && rackCount(other) == 1 && m_own.hops > 1
+                && m_settings == m_otherSettings && !hasLocalSteps(m_settings.kind)
+                && own.jitterS == other.jitterS && own.loss == other.loss
+                && explains(own.latencyS, other.latencyS, StepPart::Latency)
+            ? tr("each of a step's %1 hops has %2 of latency instead of %3")
+                  .arg(threeDigits(m_own.hops), durationText(own.latencyS),
+                      durationText(other.latencyS))
+            : QString();
     }
 
-    QString overlap() const {
-        if (const ArchitectureSettings& faster = longer() < 0 ? m_settings : m_otherSettings;
-            hasOtherKind() && !isTie() && familyOf(faster.kind) == Family::Gossip
-            && faster.overlap != Overlap::None)
-            return tr("gossip sends weights during the whole step, without waiting for the "
-                      "backward pass");
-        if (m_settings.overlap != m_otherSettings.overlap && hasOtherKind())
-            return mainPart();
-        if (m_settings.overlap == m_otherSettings.overlap || hasOtherKind()
-            || m_own.sentBytes != m_other.sentBytes)
-            return {};
-        const bool isOn = m_settings.overlap > m_otherSettings.overlap;
-        const double hidden = isOn ? -longer() : longer();
-        if (isTie() && m_settings.overlap != Overlap::None
-            && m_otherSettings.overlap != Overlap::None)
-            return tr("the next forward pass needs the layer that is sent last, so it hides "
-                      "nothing more");
-        if (hidden <= 0 || isWithin(1e-4)
-            || hidden > (isOn ? m_other : m_own).part(StepPart::Communication) * 1.001)
-            return {};
-        if ((isOn ? m_own : m_other).part(StepPart::Communication) < 0.01 * hidden)
-            return (isOn
-                    ? tr("computation hides all %1 of communication per step")
-                    : tr("in the baseline, computation hides all %1 of communication per step"))
-                .arg(durationText(hidden));
-        return (isOn
-                ? tr("computation hides %1 of the %2 of communication per step")
-                : tr("in the baseline, computation hides %1 of the %2 of communication per step"))
-            .arg(durationText(hidden),
-                durationText((isOn ? m_other : m_own).part(StepPart::Communication)));
+    QString gossipOverlap(StepPart part) const {
+        const ArchitectureSettings& faster = cheaper(part).scenario.architecture;
+        return hasOtherKind() && familyOf(faster.kind) == Family::Gossip
+                && faster.overlap != Overlap::None
+            ? tr(
+                "gossip sends weights during the whole step, without waiting for the backward pass")
+            : QString();
     }
 
-    QString period() const {
+    QString period(StepPart part) const {
         const int own = localStepCount(m_settings), other = localStepCount(m_otherSettings);
         const auto every = [](int count) {
             return count == 1 ? tr("every step") : tr("every %1 steps").arg(count);
         };
-        return agrees(other, own)
+        return explains(other, own, part)
             ? tr("workers communicate %1 instead of %2").arg(every(own), every(other))
             : QString();
     }
 
     QString asynchrony() const {
-        const bool own = updatesOnArrival(m_settings.kind),
-                   other = updatesOnArrival(m_otherSettings.kind);
-        if (own && other && m_settings.servers != m_otherSettings.servers
-            && isWithin(minDifference))
-            return tr("workers take turns on the server's link, so their own links are the limit");
-        if (own == other || m_own.serverGradients != m_other.serverGradients
-            || own == (longer() > 0) || isTie())
+        const bool own = updatesOnArrival(m_settings.kind);
+        if (own == updatesOnArrival(m_otherSettings.kind)
+            || m_own.serverGradients != m_other.serverGradients
+            || own == (change(StepPart::Transfer) > 0))
             return {};
-        if (own && waitsForNone(m_own.scenario) && change(StepPart::Stragglers) / longer() > 0.2)
-            return tr("nobody waits for %1, and workers take turns on the server's link")
-                .arg(slowest(m_own.scenario));
         return own
             ? tr("workers take turns, so the server sends to some while it receives from others")
             : tr("all workers queue at the server at once, first to push and then to pull");
@@ -441,118 +498,106 @@ private:
                                                     : tr("a server's link carries %1 per step"))
                 .arg(gradients(side.serverGradients));
         };
-        if (isTie() || !agrees(own, other))
+        if (!explains(own, other, StepPart::Transfer))
             return {};
+        const StepProfile &central = own > other ? m_own : m_other,
+                          &peers = own > other ? m_other : m_own;
         // An asynchronous server's link matters only if it is nearly saturated.
-        if (const StepProfile& loaded = own > other ? m_own : m_other;
-            updatesOnArrival(loaded.scenario.architecture.kind)
-            && 8 * loaded.serverGradients * loaded.sentBytes
-                < 0.8 * loaded.seconds * loaded.scenario.cluster.bandwidthBitsPerS)
-            return mainPart();
+        const bool hasSpareCapacity = updatesOnArrival(central.scenario.architecture.kind)
+            && 8 * central.serverGradients * central.sentBytes
+                < 0.8 * central.seconds * central.scenario.cluster.bandwidthBitsPerS;
         if (own > 0 && other > 0)
-            return tr("%1 instead of %2").arg(link(m_own), threeDigits(other));
-        const StepProfile &central = own > 0 ? m_own : m_other, &peers = own > 0 ? m_other : m_own;
+            return hasSpareCapacity ? QString()
+                                    : tr("%1 instead of %2").arg(link(m_own), threeDigits(other));
         if (central.scenario.architecture.compression != Compression::None)
             return tr("a server returns the weights uncompressed, to each of %1 workers")
                 .arg(central.scenario.cluster.workers);
         const double sent = peers.sentBytes / central.sentBytes;
-        if (splitsModel(peers.scenario.architecture.kind) || sent >= central.serverGradients)
+        if (splitsModel(peers.scenario.architecture.kind))
             return {};
-        if (1.5 * sent > central.serverGradients && waitsForAll(central.scenario))
-            return tr("a server first receives %1 and then replies, whereas peers send and receive "
-                      "at once")
-                .arg(gradients(central.serverGradients));
+        if (hasSpareCapacity || 1.5 * sent > central.serverGradients)
+            return tr(
+                "with a server, the pull follows the push, whereas peers send and receive at once");
         return own > 0 ? tr("%1; a baseline worker sends %2").arg(link(central), threeDigits(sent))
                        : tr("each worker sends %1, whereas %2").arg(gradients(sent), link(central));
     }
 
-    QString split() const {
-        const bool own = splitsModel(m_settings.kind), other = splitsModel(m_otherSettings.kind);
-        if (const auto pair = std::minmax(m_settings.schedule, m_otherSettings.schedule); own
-            && !hasOtherKind() && isTie() && pair.first == PipelineSchedule::GPipe
-            && pair.second == PipelineSchedule::OneFOneB)
-            return tr("GPipe and 1F1B have the same bubble, but GPipe stores more activations");
-        if (own && !hasOtherKind() && !isTie() && m_settings.schedule != m_otherSettings.schedule
-            && (longer() < 0 ? m_settings : m_otherSettings).schedule == PipelineSchedule::GPipe
-            && m_own.sentBytes == m_other.sentBytes)
-            return tr("GPipe's forward passes never wait for a gradient to return, so %1")
-                .arg(mainPart());
-        if (own && !hasOtherKind() && !isTie() && agrees(m_own.sentBytes, m_other.sentBytes))
-            return tr("a worker sends %1 per step instead of %2")
-                .arg(bytesText(m_own.sentBytes), bytesText(m_other.sentBytes));
-        if (own == other || replicaCount((own ? m_own : m_other).scenario) > 1
-            || !agrees(m_own.sentBytes, m_other.sentBytes)
+    QString activations() const {
+        const bool own = splitsModel(m_settings.kind);
+        if (own == splitsModel(m_otherSettings.kind)
+            || replicaCount((own ? m_own : m_other).scenario) > 1
+            || !explains(m_own.sentBytes, m_other.sentBytes, StepPart::Transfer)
             || supports(m_own.scenario, Capability::GpuCosts))
             return {};
-        const QString bytes
-            = (own ? tr("a worker sends %1 of activations per step instead of %2 of gradients")
-                   : tr("a worker sends %1 of gradients per step instead of %2 of activations"))
-                  .arg(bytesText(m_own.sentBytes), bytesText(m_other.sentBytes));
-        return m_own.hops > 0 && m_other.hops > 0 && agrees(m_own.hops, m_other.hops)
-            ? tr("%1, in %2").arg(bytes, hopsText())
-            : bytes;
+        return (own ? tr("a worker sends %1 of activations per step instead of %2 of gradients")
+                    : tr("a worker sends %1 of gradients per step instead of %2 of activations"))
+            .arg(bytesText(m_own.sentBytes), bytesText(m_other.sentBytes));
     }
 
-    QString hopsText() const {
+    QString hops() const {
+        if (m_own.hops == 0 || m_other.hops == 0 || hasLocalSteps(m_settings.kind)
+            || hasLocalSteps(m_otherSettings.kind)
+            || !explains(m_own.hops, m_other.hops, StepPart::Latency))
+            return {};
         return (m_own.hops == 1 ? tr("%1 hop instead of %2") : tr("%1 hops instead of %2"))
             .arg(threeDigits(m_own.hops), threeDigits(m_other.hops));
     }
 
-    QString hopsAndBytes() const {
-        if (m_own.hops == 0 || m_other.hops == 0
-            || localStepCount(m_settings) != localStepCount(m_otherSettings))
+    /// Those of a worker, or if these are equal, those that leave a rack.
+    std::pair<double, double> comparedBytes() const {
+        return m_own.uplinkBytes > 0 && m_other.uplinkBytes > 0
+                && !differNotably(m_own.sentBytes, m_other.sentBytes)
+            ? std::pair(m_own.uplinkBytes, m_other.uplinkBytes)
+            : std::pair(m_own.sentBytes, m_other.sentBytes);
+    }
+
+    QString sentBytes() const {
+        const auto [own, other] = comparedBytes();
+        if (!differNotably(own, other) || m_own.serverGradients != m_other.serverGradients)
             return {};
-        if (hasOtherKind() && rackCount(m_own.scenario.cluster) > 1
-            && (topologyOf(m_settings.kind) == Topology::Trees
-                || topologyOf(m_otherSettings.kind) == Topology::Trees))
-            return {};
-        const bool isUplink = m_own.uplinkBytes > 0 && m_other.uplinkBytes > 0
-            && !differNotably(m_own.sentBytes, m_other.sentBytes);
-        const double own = isUplink ? m_own.uplinkBytes : m_own.sentBytes,
-                     other = isUplink ? m_other.uplinkBytes : m_other.sentBytes;
-        const bool hasBytes
-            = differNotably(own, other) && m_own.serverGradients == m_other.serverGradients,
-            hasHops = m_own.hops != m_other.hops && !hasLocalSteps(m_settings.kind);
-        const QString bytes = (!isUplink ? tr("a worker sends %1 per step instead of %2")
-                : m_own.scenario.cluster.gpusPerNode
-                ? tr("%1 leave each node per step instead of %2")
-                : tr("%1 leave each rack per step instead of %2"))
-                                  .arg(bytesText(own), bytesText(other));
-        const QString hops = hopsText();
-        const double latency = std::abs(m_own.hops - m_other.hops)
-            * (networkSpeed(m_own.scenario.cluster).latencyS + m_own.scenario.cluster.jitterS);
-        const bool bytesAgree = hasBytes && agrees(own, other),
-                   hopsAgree = hasHops && agrees(m_own.hops, m_other.hops);
-        if (hasBytes && isTie() && m_settings.overlap != Overlap::None
-            && m_otherSettings.overlap != Overlap::None)
-            return tr("%1, but computation hides the difference").arg(bytes);
+        return (differNotably(m_own.sentBytes, m_other.sentBytes)
+                ? tr("a worker sends %1 instead of %2")
+                : m_own.scenario.cluster.gpusPerNode ? tr("%1 leave each node instead of %2")
+                                                     : tr("%1 leave each rack instead of %2"))
+            .arg(bytesText(own), bytesText(other));
+    }
+
+    /// Only if sending the extra bytes takes a good part of the change.
+    QString bytes() const {
+        const auto [own, other] = comparedBytes();
         const double transfer
             = 8 * std::abs(own - other) / networkSpeed(m_own.scenario.cluster).bandwidthBitsPerS;
-        if (bytesAgree && !isWithin(minDifference)
-            && transfer + (hopsAgree ? latency : 0) < 0.4 * std::abs(longer()) && hasOtherKind())
-            return topologyOf(m_settings.kind) == Topology::Trees && longer() > 0
-                    && 8 * m_settings.pieceBytes > gradientBytes(m_own.scenario)
-                ? tr("the chunks are so large that the tree's levels send one after the other")
-                : QString();
-        if (!bytesAgree && !(hopsAgree && latency > 0.3 * std::abs(longer())))
+        const bool isTree = topologyOf(m_settings.kind) == Topology::Trees;
+        if (!explains(own, other, StepPart::Transfer)
+            || (hasOtherKind() && rackCount(m_own.scenario.cluster) > 1
+                && (isTree || topologyOf(m_otherSettings.kind) == Topology::Trees)))
             return {};
-        if (bytesAgree && hasServers(m_settings.kind)
-            && m_settings.compression != Compression::None)
-            return tr("%1, but the weights return uncompressed").arg(bytes);
-        if (!hasBytes || !hasHops)
-            return hasBytes                 ? bytes
-                : differNotably(own, other) ? hops
-                                            : tr("%1, for the same bytes").arg(hops);
-        if (bytesAgree && hopsAgree)
-            return tr("%1, in %2").arg(bytes, hops);
-        return hopsAgree ? tr("%1, although %2").arg(hops, bytes)
-                         : tr("%1, but %2").arg(hops, bytes);
+        if (hasOtherKind() && transfer < 0.4 * std::abs(change(StepPart::Transfer)))
+            return isTree && own > other
+                    && 8 * m_settings.pieceBytes > gradientBytes(m_own.scenario)
+                ? tr("with such large chunks, the tree's levels send one after the other")
+                : QString();
+        return sentBytes();
     }
 
     const StepProfile &m_own, &m_other;
     const ArchitectureSettings &m_settings, &m_otherSettings;
-    StepPart m_main = StepPart::Communication; ///< changes most, in the direction of the whole step
+    StepPart m_main = StepPart::Transfer; ///< changes most, in the direction of the whole step
 };
+
+QString differenceClause(
+    const ModelInput& own, const ModelInput& other, const AnswerEstimator& estimate) {
+    const bool isOwn = own.scenario.architecture.overlap != Overlap::None;
+    if (isOwn == (other.scenario.architecture.overlap != Overlap::None)
+        || differOnlyIn("architecture.overlap", own.scenario, other.scenario)
+        || globalBatch(own.scenario) != globalBatch(other.scenario))
+        return DifferenceWriter({own, estimate}, {other, estimate}).clause();
+    const ModelInput& overlapped = isOwn ? own : other;
+    ModelInput plain = overlapped;
+    plain.scenario.architecture.overlap = Overlap::None;
+    return DifferenceWriter({isOwn ? plain : own, estimate}, {isOwn ? other : plain, estimate})
+        .withRemovedOverlap(estimate(plain).stepSeconds - estimate(overlapped).stepSeconds, isOwn);
+}
 
 } // namespace
 
@@ -562,7 +607,7 @@ QString differenceText(
         || haveSameSettings(own.scenario, baseline.scenario) || memoryExcess(own.scenario)
         || memoryExcess(baseline.scenario))
         return {};
-    return DifferenceWriter({own, estimate}, {baseline, estimate}).sentence();
+    return capital(differenceClause(own, baseline, estimate)) + u'.';
 }
 
 } // namespace ringside

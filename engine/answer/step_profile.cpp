@@ -3,6 +3,7 @@
 
 #include "engine/results/counterfactuals.h"
 #include "engine/scenario/architectures.h"
+#include "engine/scenario/cluster/random_timing.h"
 #include "engine/scenario/cluster/stragglers.h"
 #include "engine/scenario/workload.h"
 
@@ -30,33 +31,77 @@ double hopsInARow(ModelInput input) {
     return std::round((stepAt(2 * latency) - stepAt(latency)) / latency);
 }
 
+/// Keeps the latency, jitter and packet loss.
+Scenario withUnlimitedBandwidth(Scenario scenario) {
+    const ClusterSettings free = withFreeLinks(scenario).cluster;
+    ClusterSettings& cluster = scenario.cluster;
+    cluster.bandwidthBitsPerS = cluster.betweenRacks.bandwidthBitsPerS = free.bandwidthBitsPerS;
+    for (NodeOverride& node : cluster.nodes)
+        node.bandwidthBitsPerS.reset();
+    cluster.machines.clear();
+    cluster.allreduceTable.reset();
+    if (cluster.jitterS == 0 && cluster.loss == 0)
+        cluster.sharing = free.sharing;
+    return scenario;
+}
+
+double termSeconds(const EpochEstimate& formula, theory::TermRole role) {
+    double seconds = 0;
+    for (const theory::Term& term : formula.formula.corrected.terms)
+        seconds += term.role == role ? term.seconds : 0;
+    return seconds;
+}
+
+decltype(StepProfile::parts) stepParts(const ModelInput& input, const AnswerEstimator& estimate) {
+    const Scenario &scenario = input.scenario, even = withoutStragglers(scenario);
+    const auto formulaOf = [&input](const Scenario& changed) {
+        return formulaEstimate(modelInput(changed, input.samples, 0));
+    };
+    const auto stepOf = [&](const Scenario& changed) {
+        const EpochEstimate formula = formulaOf(changed);
+        return formula.source == EstimateSource::Formula && !hasRandomTiming(changed)
+            ? formula.stepSeconds
+            : estimate(modelInput(changed, input.samples, 0)).stepSeconds;
+    };
+    // A constant straggler hides communication, so that is measured with it. Otherwise, other links
+    // would also change which times are drawn, and who is late.
+    const ArchitectureKind kind = scenario.architecture.kind;
+    const Scenario& linked
+        = computeTimesVary(scenario) || isEager(kind) || updatesOnArrival(kind) ? even : scenario;
+    const auto steps = static_cast<double>(stepsPerEpoch(scenario, input.samples));
+    using enum theory::TermRole;
+    const auto tensorOf = [&](const Scenario& changed) {
+        return supports(scenario, Capability::GpuCosts)
+            ? termSeconds(formulaOf(changed), TensorAllreduces) / steps
+            : 0;
+    };
+    decltype(StepProfile::parts) parts{};
+    const EpochEstimate local = formulaOf(withFreeLinks(even));
+    for (std::size_t index = 0;
+         const auto role : {Compute, Recomputation, Bubble, UnevenSplit, Update})
+        parts[index++] = termSeconds(local, role) / steps;
+    const double base
+        = std::reduce(parts.begin(), parts.end()),
+        whole = estimate(input).stepSeconds, limited = linked == scenario ? whole : stepOf(linked),
+        unlimited = stepOf(withUnlimitedBandwidth(linked)), free = stepOf(withFreeLinks(linked)),
+        tensor = tensorOf(even), tensorLatency = tensorOf(withUnlimitedBandwidth(even));
+    for (const auto& [part, seconds] : {std::pair{StepPart::TensorAllreduces, tensor},
+             {StepPart::Latency, unlimited - free - tensorLatency},
+             {StepPart::Transfer, limited - unlimited - tensor + tensorLatency}})
+        parts[static_cast<std::size_t>(part)] = std::max(0.0, seconds);
+    parts.back() = linked == even ? whole - limited : free - base;
+    return parts;
+}
+
 } // namespace
 
 StepProfile::StepProfile(const ModelInput& input, const AnswerEstimator& estimate)
     : scenario(input.scenario)
     , seconds(estimate(input).stepSeconds)
-    , stepsPerEpoch(
-          static_cast<double>(input.samples) / static_cast<double>(globalBatch(scenario))) {
+    , stepsPerEpoch(static_cast<double>(input.samples) / static_cast<double>(globalBatch(scenario)))
+    , parts(stepParts(input, estimate)) {
     const ModelInput even = modelInput(withoutStragglers(scenario), input.samples, 0);
-    const EpochEstimate known = estimate(even);
-    // The formulas are exact for these parts, in the order of StepPart.
-    using enum theory::TermRole;
-    constexpr std::array roles{
-        Compute, Recomputation, Bubble, UnevenSplit, Update, TensorAllreduces};
-    // As in the verdict, a pipeline's idle time is what remains when links take no time.
-    const EpochEstimate free = hasFeature(scenario.architecture.kind, HasStages)
-        ? formulaEstimate(modelInput(withFreeLinks(even.scenario), input.samples, 0))
-        : known;
-    for (std::size_t index = 0; index < roles.size(); ++index)
-        for (const theory::Term& term :
-            (roles[index] == TensorAllreduces ? known : free).formula.corrected.terms)
-            if (term.role == roles[index])
-                parts[index] += term.seconds
-                    / static_cast<double>(ringside::stepsPerEpoch(scenario, input.samples));
-    parts[roles.size()]
-        = std::max(0.0, known.stepSeconds - std::reduce(parts.begin(), parts.end()));
-    parts.back() = seconds - known.stepSeconds;
-    sentBytes = known.formula.bytesPerStepWorker;
+    sentBytes = formulaEstimate(even).formula.bytesPerStepWorker;
     const ArchitectureKind kind = executedKind(scenario);
     if (!hasFeature(kind, HasStages) && !supports(scenario, Capability::GpuCosts))
         hops = hopsInARow(even);

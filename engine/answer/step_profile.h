@@ -15,7 +15,8 @@ enum class StepPart : std::uint8_t {
     UnevenSplit,
     Update,
     TensorAllreduces,
-    Communication,
+    Latency,
+    Transfer,
     Stragglers
 };
 
@@ -26,15 +27,16 @@ struct StepProfile {
     Scenario scenario;
     double seconds = 0;
     double stepsPerEpoch = 0;
-    /// By StepPart; they add up to `seconds`. The stragglers' part is the time that disappears
-    /// without them, and can be negative.
-    std::array<double, 8> parts{};
+    /// By StepPart. Transfer time disappears with unlimited bandwidth, and latency with links that
+    /// take no time at all. The stragglers' part is negative if they hide more time than they cost.
+    std::array<double, 9> parts{};
     double hops = 0; ///< latencies in a row, without overlap
     double sentBytes = 0; ///< per worker
     double serverGradients = 0; ///< that one server receives; 0 without servers
     double uplinkBytes = 0; ///< that a rack sends to others; 0 if that is not known
 
     double part(StepPart which) const { return parts[static_cast<std::size_t>(which)]; }
+    double communication() const { return part(StepPart::Latency) + part(StepPart::Transfer); }
 };
 
 } // namespace ringside
