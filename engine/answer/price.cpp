@@ -178,6 +178,8 @@ QString learningMethodText(const PricePair<SeededRuns>& runs, const LearningComp
 
 PricePair<Scenario> withEqualTraining(Scenario baseline, Scenario current) {
     baseline.seed = current.seed;
+    if (baseline.model.transformer && current.model.transformer)
+        baseline.model.transformer->trainingTokens = current.model.transformer->trainingTokens;
     if (supports(current, Capability::Training) && current.training.steps
         && (isEager(baseline.architecture.kind) || isEager(current.architecture.kind)))
         trainWholeEpochs(current, samplesTrained(current));
@@ -274,7 +276,8 @@ QString memoryPriceText(const Scenario& baseline, const Scenario& current) {
     const bool isTransformer = supports(current, Capability::GpuCosts);
     const bool gathersLayers = zeroStageOf(current) == 3 || zeroStageOf(baseline) == 3;
     QStringList sentences;
-    if (std::abs(own / other - 1) > notableMemoryChange)
+    if (std::abs(own / other - 1) > notableMemoryChange
+        || baseline.training.recompute != current.training.recompute)
         sentences << (isTransformer
                 ? PriceText::tr("Peak memory per GPU: %1 against %2, with fused kernels.")
                 : current.cluster.gradientBytes

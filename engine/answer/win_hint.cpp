@@ -4,6 +4,7 @@
 #include "engine/scenario/adaptation/model_adaptation.h"
 #include "engine/scenario/architectures.h"
 #include "engine/scenario/presets/cluster_links.h"
+#include "engine/scenario/presets/workload_presets.h"
 #include "engine/scenario/transformer/transformer_memory.h"
 #include "engine/scenario/workload.h"
 #include "engine/setup/choices.h"
@@ -21,24 +22,35 @@ struct WinHintText {
     Q_DECLARE_TR_FUNCTIONS(WinHint)
 };
 
+std::optional<Advantage> advantageOfKind(const Scenario& setup, ArchitectureKind rival) {
+    using enum WinCondition;
+    const Architecture &own = architecture(setup.architecture.kind), &other = architecture(rival);
+    if (hasFeature(own.kind, HasStages) && (shardsState(rival) || splitsModel(rival)))
+        return Advantage{
+            LowBandwidth, QT_TRANSLATE_NOOP("Catalog", "Wins when the network is slow.")};
+    if (splitsModel(own.kind) && shardsState(rival) && setup.cluster.gpusPerNode)
+        return Advantage{LowBandwidth,
+            QT_TRANSLATE_NOOP("Catalog",
+                "Wins when the network between nodes is slow, because most of its traffic stays "
+                "within a node.")};
+    const bool isPeer = own.kind == ArchitectureKind::Ring && other.family == Family::Allreduce
+        && other.topology != Topology::Racks;
+    if (isPeer && (other.traffic == own.traffic || other.topology == Topology::Trees))
+        return Advantage{None,
+            QT_TRANSLATE_NOOP("Catalog",
+                "Rings are used because they avoid congestion, which Ringside does not model.")};
+    return rival == referenceOf(own.kind) || isPeer || (splitsModel(own.kind) && splitsModel(rival))
+        ? std::optional(own.advantage)
+        : std::nullopt;
+}
+
 std::optional<Advantage> advantageOver(const Scenario& setup, const Scenario& baseline) {
     using enum WinCondition;
     const ArchitectureSettings &own = setup.architecture, &other = baseline.architecture;
     if (setup.cluster.workers != baseline.cluster.workers)
         return std::nullopt;
-    if (own.kind != other.kind) {
-        Advantage advantage = architecture(own.kind).advantage;
-        if (splitsModel(own.kind) && (shardsState(other.kind) || splitsModel(other.kind)))
-            return Advantage{LowBandwidth,
-                hasFeature(own.kind, HasStages)
-                    ? QT_TRANSLATE_NOOP("Catalog", "Wins when the network is slow.")
-                    : QT_TRANSLATE_NOOP("Catalog", "Wins when the links between nodes are slow.")};
-        const bool isPeer = own.kind == ArchitectureKind::Ring
-            && familyOf(other.kind) == Family::Allreduce
-            && topologyOf(other.kind) != Topology::Racks;
-        return other.kind == referenceOf(own.kind) || isPeer ? std::optional(advantage)
-                                                             : std::nullopt;
-    }
+    if (own.kind != other.kind)
+        return advantageOfKind(setup, other.kind);
     if (own.overlap > other.overlap && own.zeroStage == other.zeroStage)
         return other.overlap == Overlap::None
             ? Advantage{HideableTransfers,
@@ -46,6 +58,10 @@ std::optional<Advantage> advantageOver(const Scenario& setup, const Scenario& ba
                     "Catalog", "Wins when many layers take about as long to send as to compute.")}
             : Advantage{None,
                 QT_TRANSLATE_NOOP("Catalog", "Used together with sending the first layers first.")};
+    if (setup.training.recompute > baseline.training.recompute)
+        return Advantage{None,
+            QT_TRANSLATE_NOOP("Catalog",
+                "Wins when activations fill the memory, with large batches or long sequences.")};
     if (triggerOf(own.kind) == Trigger::Quorum && own.quorum != other.quorum)
         return own.quorum < other.quorum
             ? Advantage{VaryingTimes,
@@ -100,12 +116,24 @@ Choice workerChange(int workers) {
         workersText(workers), [workers](Scenario& changed) { changed.cluster.workers = workers; }};
 }
 
+/// GPUs have no wide-area latency between them, so only more of them make it dominate.
+std::vector<Choice> moreWorkers(int workers) {
+    std::vector<Choice> changes;
+    for (const int count : {64, 256, 1024})
+        if (count > workers)
+            changes.push_back(workerChange(count));
+    return changes;
+}
+
 /// From the most familiar to the most extreme.
 std::vector<Choice> changesToward(WinCondition condition, const Scenario& scenario) {
     using enum WinCondition;
     if (condition == None)
         return {};
     const int workers = scenario.cluster.workers;
+    if (condition == HighLatency
+        && (scenario.cluster.gpusPerNode || scenario.cluster.gpu || workloadPresetOf(scenario)))
+        return moreWorkers(workers);
     std::vector<Choice> changes;
     if (condition == Straggler || condition == VaryingTimes) {
         changes = stragglerChoices(scenario);
@@ -166,8 +194,8 @@ std::optional<double> timeRatio(const ComparedSetup& setup, const AnswerEstimato
 /// with larger buckets.
 bool winsOnlyThroughBuckets(
     WinCondition condition, const ComparedSetup& setup, const AnswerEstimator& estimate) {
-    return condition == WinCondition::HighLatency
-        && setup.scenario.architecture.overlap != Overlap::None
+    return condition == WinCondition::HighLatency && setup.baseline
+        && setup.baseline->scenario.architecture.overlap != Overlap::None
         && timeRatio(setup, estimate, Overlap::None).value_or(1) > winningRatio;
 }
 
@@ -194,8 +222,6 @@ WinHint winHint(const ComparedSetup& setup, const AnswerEstimator& estimate) {
             break;
         }
     }
-    if (!hint.offer && advantage->condition == WinCondition::HighLatency && ratio > 2)
-        hint.condition = WinHintText::tr("Wins only with smaller gradients and high latency.");
     return hint;
 }
 

@@ -21,7 +21,9 @@ constexpr Architecture architectureRows[]{
         .features = OverlapsBuckets | OverlapsSteps | Compresses,
         .summary = "Workers pull the weights from the servers and push their gradients back. Each "
                    "server updates its shard when all gradients have arrived.",
-        .advantage = {WinCondition::HighLatency, "Wins when latency is very high."},
+        .advantage = {WinCondition::HighLatency,
+            "Used with spare machines or sparse models. This server does not overlap push and "
+            "pull, so it wins only when latency dominates."},
         .traffic = "W",
         .formula = "t_c + t_u + 2 alpha + (2wW/S - (w-1) sigma + (S-1) s)/B",
         .unit = "shard",
@@ -37,7 +39,8 @@ constexpr Architecture architectureRows[]{
         .features = OverlapsBuckets | OverlapsSteps | Compresses | BuffersAllGradients,
         .summary = "Every worker sends its whole gradient to all the others, and each updates its "
                    "own copy of the weights.",
-        .advantage = {WinCondition::HighLatency, "Wins when latency is high."},
+        .advantage
+        = {WinCondition::HighLatency, "Wins when latency dominates, with small gradients."},
         .traffic = "(w-1) W",
         .formula = "t_c + (w-1) W/B + alpha",
         .unit = "gradient",
@@ -53,7 +56,8 @@ constexpr Architecture architectureRows[]{
         .features = OverlapsBuckets,
         .summary = "Each worker reduces one chunk of the gradient and sends the result directly to "
                    "all others.",
-        .advantage = {WinCondition::HighLatency, "Wins when latency is high."},
+        .advantage = {WinCondition::HighLatency,
+            "Wins when latency dominates, with many workers or small gradients."},
         .traffic = "2(w-1)/w W",
         .formula = "t_c + 2((w-1) W/(w B) + alpha)",
         .unit = "share",
@@ -70,7 +74,8 @@ constexpr Architecture architectureRows[]{
         .summary = "Gradient chunks pass around a ring twice: reduce-scatter sums them, and "
                    "allgather distributes the sums.",
         .advantage = {WinCondition::None,
-            "Used for large gradients: it sends the fewest bytes possible, all to one neighbour."},
+            "Used for large gradients: a worker sends less than twice the gradient, all to one "
+            "neighbour."},
         .traffic = "2(w-1)/w W",
         .formula = "t_c + 2(w-1) (W/(w B) + alpha)",
         .unit = "chunk",
@@ -101,7 +106,8 @@ constexpr Architecture architectureRows[]{
         .topology = Topology::Hypercube,
         .summary = "Pairs of workers exchange full-size partial sums, first 1 rank apart, then 2, "
                    "4 and so on.",
-        .advantage = {WinCondition::HighLatency, "Wins when latency is high."},
+        .advantage = {WinCondition::HighLatency,
+            "Wins when latency dominates, with many workers or small gradients."},
         .traffic = "log2(w) W",
         .formula = "t_c + log2(w) (W/B + alpha)",
         .unit = "sum",
@@ -117,7 +123,8 @@ constexpr Architecture architectureRows[]{
         .features = HalvesMessages,
         .summary = "Pairs of workers exchange half as much data in each reduce-scatter hop, then "
                    "twice as much in each allgather hop.",
-        .advantage = {WinCondition::HighLatency, "Wins when latency is high."},
+        .advantage = {WinCondition::HighLatency,
+            "Wins when latency dominates, with many workers or small gradients."},
         .traffic = "2(w-1)/w W",
         .formula = "t_c + 2(w-1) W/(w B) + 2 log2(w) alpha",
         .unit = "part",
@@ -133,7 +140,8 @@ constexpr Architecture architectureRows[]{
         .features = SpansRacks,
         .summary = "Each half of the gradient is reduced up its own tree and broadcast back down. "
                    "An inner node of one tree is a leaf of the other.",
-        .advantage = {WinCondition::HighLatency, "Wins when latency is high."},
+        .advantage = {WinCondition::HighLatency,
+            "Wins when latency dominates, with many workers or small gradients."},
         .traffic = "2 W",
         .formula = "t_c + 2 log2(w) alpha + (4 n + 3 log2(w) - 5) W/(2 n B)",
         .unit = "piece",
@@ -229,7 +237,8 @@ constexpr Architecture architectureRows[]{
         .features = OverlapsOtherwise,
         .summary = "Each worker averages its weights with only one or two others and applies its "
                    "own gradient, so replicas differ slightly.",
-        .advantage = {WinCondition::HighLatency, "Wins when latency is high."},
+        .advantage = {WinCondition::HighLatency,
+            "Wins when latency dominates, with many workers or small gradients."},
         .traffic = "2 W",
         .formula = "t_c + 2 W/B + alpha",
         .unit = "weights",

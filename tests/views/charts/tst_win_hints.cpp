@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/answer/price.h"
 #include "engine/answer/step_profile.h"
 #include "engine/answer/win_hint.h"
 #include "engine/scenario/architectures.h"
 #include "engine/scenario/presets/cluster_links.h"
 #include "engine/scenario/schema/scenario_json.h"
+#include "engine/scenario/workload.h"
 #include "engine/setup/architecture_options.h"
 #include "engine/setup/model_list.h"
 
@@ -54,6 +56,13 @@ class WinHintsTest : public QObject {
             = architecture(own.architecture.kind).id.data() + (": " + offer->text).toUtf8();
         [&] {
             QVERIFY2(other.architecture.kind == before.architecture.kind && wins(own, other), name);
+            if (!supports(own, Capability::Training)) {
+                QVERIFY2(
+                    networkSpeed(own.cluster).latencyS == networkSpeed(before.cluster).latencyS,
+                    name);
+                if (own.cluster.workers > before.cluster.workers) // that is the whole change
+                    return;
+            }
             for (Scenario* side : {&own, &other}) { // the workers stay as offered
                 setNetworkSpeed(side->cluster, networkSpeed(setup.scenario.cluster));
                 side->cluster.stragglers = setup.scenario.cluster.stragglers;
@@ -105,6 +114,36 @@ private slots:
                 hops);
     }
 
+    /// A ring of w workers takes 2 (w - 1) latencies, and sends 2 (w - 1) / w gradients.
+    void communicationSplitsAsTheClosedForm() {
+        const Scenario ring = first().withWorkers(8).adapted().scenario;
+        const StepProfile profile(modelInput(ring, 0), directAnswerEstimator());
+        const double transfer = 1.75 * 8 * gradientBytes(ring) / ring.cluster.bandwidthBitsPerS;
+        QVERIFY(
+            std::abs(profile.part(StepPart::Latency) / (14 * ring.cluster.latencyS) - 1) < 1e-3);
+        QVERIFY(std::abs(profile.part(StepPart::Transfer) / transfer - 1) < 1e-3);
+    }
+
+    void aPipelineThatLosesThroughLatencySaysSo() {
+        const ScenarioRequest eight = first().withWorkers(8);
+        const auto factsAt = [&eight](double latency) {
+            const Choice link{{}, [latency](Scenario& one) { one.cluster.latencyS = latency; }};
+            return simulatedFacts(choosing(with(eight, link), ArchitectureKind::Pipeline), false);
+        };
+        const AnswerFacts slow = factsAt(5e-3), fast = factsAt(1e-6);
+        QVERIFY(slow.own.value > slow.other.value && fast.own.value < fast.other.value);
+        QVERIFY2(slow.difference.startsWith("Latency adds"), qPrintable(slow.difference));
+    }
+
+    void recomputationSaysWhenItWins() {
+        const ScenarioRequest pipeline = first().withArchitecture(ArchitectureKind::Pipeline);
+        const Choice full{{}, [](Scenario& one) { one.training.recompute = Recompute::Full; }};
+        const ComparedSetup setup = afterChoice(ComparedSetup(pipeline), with(pipeline, full));
+        QVERIFY(simulatedFacts(setup, false).hint.condition.startsWith("Wins when activations"));
+        QVERIFY(planPrice(pipeline.adapted().scenario, setup.scenario)
+                    .text.startsWith("Memory per worker"));
+    }
+
     void aSmallerBatchCostsCommunication() {
         const Scenario usual = first().scenario();
         const ComparedSetup setup = afterChoice(
@@ -119,7 +158,7 @@ private slots:
             return makeAnswer(simulatedFacts(choosing(start, kind), false)).cause;
         };
         QCOMPARE(causeOf(first().withWorkers(8), HalvingDoubling),
-            "6 hops instead of 14, for the same bytes.");
+            "6 hops instead of 14, so latency adds 600 µs per step instead of 1.4 ms.");
         QCOMPARE(causeOf(withStraggler(), EagerSolo), "Nobody waits for W3.");
         QVERIFY(causeOf(first().withWorkers(8), Ps)
                     .startsWith("The server's link carries 8 gradients per step"));
