@@ -9,6 +9,7 @@
 #include "app/ringside-cli/scenario_argument.h"
 #include "app/ringside-cli/setup_argument.h"
 #include "app/ringside-cli/transformer_output.h"
+#include "engine/answer/caveats.h"
 #include "engine/catalog/catalog.h"
 #include "engine/data/dataset.h"
 #include "engine/explain/calibration.h"
@@ -24,6 +25,8 @@
 #include "engine/scenario/whole_epoch.h"
 #include "engine/scenario/workload.h"
 #include "engine/theory/model.h"
+
+#include <QLocale>
 
 #include <algorithm>
 #include <functional>
@@ -252,6 +255,38 @@ std::string noteLines(const std::vector<PredictedRow>& rows) {
     return text;
 }
 
+/// The notes of a row's answer, as `simulate` prints them.
+std::vector<std::string> caveatsOf(const PredictedRow& row, const Scenario& asked) {
+    std::vector<std::string> notes;
+    for (const QString& note : caveats(asked, row.scenario))
+        notes.push_back(note.toStdString());
+    return notes;
+}
+
+/// Each note once, with its workers and architectures unless it holds for all rows.
+std::string caveatLines(const std::vector<PredictedRow>& rows, const Scenario& asked) {
+    std::map<std::string, std::map<std::string_view, QStringList>> countsByNote;
+    for (const PredictedRow& row : rows)
+        for (const std::string& note : caveatsOf(row, asked))
+            countsByNote[note][architecture(row.architecture).id] << QString::number(row.workers);
+    std::string text;
+    for (const auto& [note, counts] : countsByNote) {
+        std::map<QString, QStringList> kindsByCounts;
+        qsizetype matches = 0;
+        for (const auto& [id, workers] : counts) {
+            kindsByCounts[workers.join(", ")] << QString::fromUtf8(id);
+            matches += workers.size();
+        }
+        for (const auto& [workers, kinds] : kindsByCounts)
+            text
+                += (matches == std::ssize(rows) ? "note"
+                                                : "note for "
+                               + (kinds.join(", ") + " with " + workers).toStdString() + " workers")
+                + ": " + note + '\n';
+    }
+    return text;
+}
+
 /// Says which rows train with another global batch than the data-parallel ones.
 std::string globalBatchLine(const std::vector<PredictedRow>& rows) {
     for (const PredictedRow& split : rows)
@@ -355,7 +390,11 @@ int predictScenario(const PredictArguments& arguments) {
     for (const std::string& line : adjustmentLines(all.rows))
         say(line);
     warnOfMemory(all.rows);
+    QLocale::setDefault(QLocale(QLocale::English));
+    const Scenario& asked = from.beforeChoice ? *from.beforeChoice : scenario;
     if (arguments.json) {
+        for (PredictedRow& row : all.rows)
+            std::ranges::move(caveatsOf(row, asked), std::back_inserter(row.notes));
         const theory::Constants constants = theory::constantsOf(
             withHostLink(theory::withWorkers(scenario, counts.front()), calibration), samples,
             time.seconds);
@@ -385,7 +424,7 @@ int predictScenario(const PredictArguments& arguments) {
         = (isTransformer ? scarceMemoryLine(rows) + transformerCaveat(scenario) + '\n' : "")
         + overlapLine(rows) + compressionLine(rows) + omissionLines(all.omitted)
         + missingStragglerLine(scenario, counts) + globalBatchLine(rows)
-        + epochMeaningLines(scenario, rows)
+        + epochMeaningLines(scenario, rows) + caveatLines(rows, asked)
         + (arguments.notes && isTransformer ? transformerAssumptions(scenario) : "")
         + (arguments.notes ? noteLines(rows) : "");
     std::cout << (arguments.terms ? termsText(rows) : "") << (footer.empty() ? "" : "\n") << footer

@@ -3,6 +3,7 @@
 
 #include "engine/advice/layout.h"
 #include "engine/advice/layout_text.h"
+#include "engine/prediction/transformer_worksheet.h"
 #include "engine/scenario/cluster/random_timing.h"
 #include "engine/scenario/transformer/transformer.h"
 #include "engine/scenario/transformer/transformer_memory.h"
@@ -168,6 +169,10 @@ struct GpuFit {
     }
     /// Empty if it simply fits, unless memory is the question.
     QString sentence(bool isAsked) const {
+        if (verdict() == MemoryVerdict::Tight && range.highBytes > capacity)
+            return HeadlineText::tr("Memory is tight: %1 of %2 with fused kernels, but %3 without.")
+                .arg(gibibyteText(range.low.total()), gibibyteText(capacity),
+                    gibibyteText(range.highBytes));
         if (verdict() == MemoryVerdict::Tight)
             return HeadlineText::tr("Memory is tight: %1 of %2, depending on fused kernels.")
                 .arg(QString::fromStdString(memoryRangeText(range, engineLanguage())),
@@ -187,6 +192,28 @@ bool isLayoutTie(const Scenario& own, const Scenario& baseline, double factor) {
     return supports(own, Capability::GpuCosts) && haveSameWorkload(own, baseline)
         && own.cluster == baseline.cluster && techniqueName(own) != techniqueName(baseline)
         && difference >= 0.005 && difference < layoutTie;
+}
+
+/// "15T", as papers write it.
+QString tokenCountText(std::int64_t tokens) {
+    for (const auto& [unit, suffix] : {std::pair{1e12, u'T'}, {1e9, u'B'}, {1e6, u'M'}})
+        if (const double count = static_cast<double>(tokens) / unit; count >= 1)
+            return QLocale().toString(count, 'g', 4) + suffix;
+    return countText(tokens);
+}
+
+/// The duration of the whole training comes first where the user has given its tokens.
+QString withTrainingTime(const QString& result, const Scenario& scenario, double tokensPerS) {
+    const std::optional<std::int64_t> tokens = supports(scenario, Capability::GpuCosts)
+        ? transformerOf(scenario).trainingTokens
+        : std::nullopt;
+    if (!tokens)
+        return result;
+
+    const double stepSeconds = comparedValue(scenario, 1) / tokensPerS;
+    return HeadlineText::tr("%1 for %2 tokens, at %3")
+        .arg(QString::fromStdString(trainingTimeText(scenario, stepSeconds, engineLanguage())),
+            tokenCountText(*tokens), result);
 }
 
 SetupAnswer outOfMemory(SetupAnswer answer, const QString& subject, const MemoryExcess& excess) {
@@ -285,6 +312,8 @@ SetupAnswer makeAnswer(const AnswerFacts& given) {
     const double value = *facts.own.value;
     QString result = (facts.own.isApproximate ? QStringLiteral("≈ ") : QString())
         + amountText(quantity, own, value, facts.target);
+    if (quantity == WhatIfResult::Throughput)
+        result = withTrainingTime(result, own, value);
     QString memory;
     if (supports(own, Capability::GpuCosts)) {
         const GpuFit fit(own);
@@ -335,6 +364,8 @@ QString causeText(
     if (!supports(own, Capability::Training))
         verdict.staleness.reset(); // the first of its few steps would lower the mean
     verdict.omitsMainCost = !difference.isEmpty();
+    if (verdict.omitsMainCost && verdict.dropsGradients) // the dropped share says more
+        verdict.staleShare = verdict.skippedShare = 0;
     verdict.gainsFromLateWorkers = verdict.gainsFromLateWorkers && difference.isEmpty();
     const QString words = verdictWords(verdict);
     return (

@@ -45,7 +45,7 @@ bool isTurnedOff(const Setting& field, const Scenario& scenario) {
 }
 
 constexpr const char* onlyWholeTraining
-    = "Only predict and layouts give the duration of the whole training.";
+    = "This command does not give the duration of the whole training.";
 constexpr const char* onlyEmulated = "Applies only when the network is emulated.";
 constexpr const char* replacedByTable = "The measured allreduce times replace it.";
 constexpr const char* wholeModelAtOnce = "ZeRO stage 1 exchanges the whole model at once.";

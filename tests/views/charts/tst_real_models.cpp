@@ -86,15 +86,72 @@ private slots:
         QVERIFY(answerAfter(sharded, sharded.withWorkers(4)).cause.contains("Memory is tight"));
     }
 
-    void theBaselineNeverOverlapsAlone() {
+    void theBaselineKeepsWhatTheTechniqueLacks() {
         const ScenarioRequest resnet = model("ResNet-50"),
                               sharded = resnet.withArchitecture(Kind::Sharded);
-        for (const ScenarioRequest& chosen : {resnet.withArchitecture(Kind::Tree),
-                 resnet.withArchitecture(Kind::EagerSolo), withOption(sharded, "ZeRO stage 1")}) {
-            const std::optional<Baseline> baseline
-                = afterChoice(ComparedSetup(sharded), chosen).baseline;
-            QVERIFY(baseline && baseline->scenario.architecture.overlap == Overlap::None);
+        for (const auto& [chosen, name] : {std::pair{resnet.withArchitecture(Kind::Tree), "Ring"},
+                 {resnet.withArchitecture(Kind::EagerSolo), "Ring"},
+                 {withOption(sharded, "ZeRO stage 1"), "with ZeRO stage 3"}}) {
+            const ComparedSetup setup = afterChoice(ComparedSetup(sharded), chosen);
+            const Baseline baseline = setup.baseline.value_or(Baseline());
+            QCOMPARE(baseline.name, name);
+            QVERIFY(baseline.scenario.architecture.overlap == Overlap::WithinStep);
+            QVERIFY(baseline.scenario.cluster.gpusPerNode == 8);
+            QVERIFY2(setup.note.startsWith("Ringside models this setup without overlap"),
+                qPrintable(setup.note));
         }
+    }
+
+    void aNetworkChosenWithoutNodesIsTheOneBetweenThem() {
+        const ScenarioRequest ring = model("VGG-16").withArchitecture(Kind::Ring);
+        const auto onFasterNetwork = [](const ScenarioRequest& request) {
+            return withEntry(
+                request, networkChoices(request.adapted().scenario), "Ethernet 25 Gbit/s");
+        };
+        const ScenarioRequest solo = onFasterNetwork(ring.withArchitecture(Kind::EagerSolo));
+        QVERIFY(networkSpeed(solo.adapted().scenario.cluster) == networkNamed("ethernet-25").speed);
+        QVERIFY(solo.withArchitecture(Kind::Ring).adapted().scenario
+            == onFasterNetwork(ring).adapted().scenario);
+    }
+
+    void aBaselineWithoutTheChosenCompressionSaysSo() {
+        const ScenarioRequest ring = WhatIfRequest(model("ResNet-50"), 0)
+                                         .with(Kind::Ring)
+                                         .withOverlap(false)
+                                         .withTopK(true)
+                                         .choices();
+        const ComparedSetup tree
+            = afterChoice(ComparedSetup(ring), ring.withArchitecture(Kind::Tree));
+        QCOMPARE(tree.baseline.value_or(Baseline()).name, "Ring, no compression");
+    }
+
+    void trainingTokensGiveTheDurationAndKeepTheBaseline() {
+        const ScenarioRequest llama = model("Llama 3 8B"), more = llama.withWorkers(128);
+        const Scenario shown = more.adapted().scenario;
+        Scenario edited = shown;
+        edited.model.transformer.value().trainingTokens = 15'000'000'000'000;
+        const ComparedSetup setup
+            = afterChoice(afterChoice(ComparedSetup(llama), more), more.withEdit(shown, edited));
+        // 15e12 tokens at 512 x 8,192 in 4 s.
+        QCOMPARE(makeAnswer({setup.scenario, setup.baseline, setup.note, {4.0}, {4.0}}).headline(),
+            "166 days for 15T tokens, at 1,050,000 tokens/s: 2.0× as fast as with 64 workers "
+            "(524,000 tokens/s)");
+        QVERIFY(!planPrice(shown, edited).text.contains("updates"));
+    }
+
+    void aSmallBatchIsCalledOptimistic() {
+        const ScenarioRequest one = model("ResNet-50").withWorkers(1).withGlobalBatch(32);
+        QCOMPARE(ComparedSetup(one).note, "");
+        const QString note = afterChoice(ComparedSetup(one), one.withWorkers(8)).note;
+        QVERIFY2(note.startsWith("This also means a batch of 4 per worker instead of 32. The time "
+                                 "for a batch of 4 is optimistic"),
+            qPrintable(note));
+    }
+
+    void moreStagesNameTheirMicrobatches() {
+        const ScenarioRequest pipeline = model("MLP 196-64-10").withArchitecture(Kind::Pipeline);
+        QCOMPARE(afterChoice(ComparedSetup(pipeline), pipeline.withWorkers(8)).note,
+            "This also means 20 micro-batches instead of 10.");
     }
 
     void shardingALargeModelBringsRecomputation() {
