@@ -7,6 +7,7 @@
 #include "engine/catalog/catalog.h"
 #include "engine/scenario/schema/scenario_json.h"
 #include "engine/scenario/transformer/transformer_memory.h"
+#include "engine/scenario/workload.h"
 #include "engine/setup/architecture_options.h"
 #include "engine/setup/choices.h"
 #include "engine/setup/model_list.h"
@@ -25,7 +26,9 @@
 #include <QRegularExpression>
 #include <QTest>
 
+#include <cmath>
 #include <map>
+#include <set>
 
 using namespace ringside;
 
@@ -33,7 +36,8 @@ namespace {
 
 struct TableLine {
     QString choice;
-    std::function<QString()> answer;
+    ScenarioRequest before;
+    std::function<ComparedSetup()> setup;
 };
 using Choices = std::vector<std::pair<QString, ScenarioRequest>>;
 
@@ -45,17 +49,24 @@ QString lineOf(const SetupAnswer& answer) {
         + answer.explanation();
 }
 
-QString runAnswer(const ComparedSetup& setup) {
+std::optional<SetupAnswer> shownAnswer(const ComparedSetup& setup) {
     std::optional<AnswerModel::Question> question = AnswerModel::questionOf(setup);
     if (!question)
-        return runErrors(setup.scenario).empty() ? "measured by the run" : "cannot be run";
+        return std::nullopt;
     question->hasPrice = false;
     QEventLoop events;
     AnswerModel model;
     model.ask(question);
     while (model.isPending())
         events.processEvents(QEventLoop::WaitForMoreEvents);
-    const SetupAnswer& answer = model.answer();
+    return model.answer();
+}
+
+QString answerLine(const ComparedSetup& setup) {
+    const std::optional<SetupAnswer> shown = shownAnswer(setup);
+    if (!shown)
+        return runErrors(setup.scenario).empty() ? "measured by the run" : "cannot be run";
+    const SetupAnswer& answer = *shown;
     const bool isImpossible = memoryExcess(setup.scenario)
         || (setup.baseline && memoryExcess(setup.baseline->scenario));
     return answer.lead.isEmpty()        ? noAnswer
@@ -116,7 +127,7 @@ public:
     /// The start, and then each step of the class tutorial.
     void addTutorial() {
         ComparedSetup setup = m_first;
-        addStart("first-run", setup, true);
+        addStart("first-run", setup.request, setup, true);
         for (const Architecture& row : catalog()) {
             const ComparedSetup other
                 = afterChoice(setup, setup.request.withArchitecture(row.kind));
@@ -127,10 +138,21 @@ public:
                                "one straggler × 4", "Eager, solo", "video-like times",
                                "momentum 0.9, rate 0.03", "Ring allreduce", "Eager, majority"}) {
             const Choices choices = setupBarChoices(setup.request, false);
+            const ScenarioRequest before = setup.request;
             setup = afterChoice(
                 setup, std::ranges::find(choices, text, &Choices::value_type::first)->second);
-            addStart(QString("step %1 (%2)").arg(++step).arg(text), setup, false);
+            addStart(QString("step %1 (%2)").arg(++step).arg(text), before, setup, false);
         }
+        // These reach the phrases of the cause that no single choice does.
+        for (const char* path : {"2 workers > Peer to peer, sharded",
+                 "VGG-16 > Eager, solo > Ring allreduce",
+                 "8 workers > 100 Mbit/s, 5 ms > overlap within a step",
+                 "Parameter server > architecture.update_s=0.02",
+                 "8 workers > video-like times > Eager, quorum > quorum of 7",
+                 "architecture.compression=top_k > Parameter server",
+                 "Pipeline parallelism > Ring allreduce",
+                 "architecture.piece_bytes=1000000 > Double binary tree"})
+            addPath(path);
     }
 
     void addRealModels() {
@@ -164,21 +186,38 @@ private:
             }
     }
 
+    /// Each step is an entry of the setup bar, or a setting that is typed under More.
+    void addPath(const QString& path) {
+        ComparedSetup setup = m_first;
+        ScenarioRequest before = setup.request;
+        for (const QString& step : path.split(" > ")) {
+            before = setup.request;
+            const Choices choices = setupBarChoices(before, true);
+            const auto entry = std::ranges::find(choices, step, &Choices::value_type::first);
+            const Scenario shown = before.adapted().scenario;
+            setup = afterChoice(setup,
+                entry != choices.end()
+                    ? entry->second
+                    : before.withEdit(shown, withSetting(shown, step.toStdString())));
+        }
+        lines.push_back({"first-run > " + path, before, [setup] { return setup; }});
+    }
+
     void addChoices(const QString& start, const ComparedSetup& setup, const Choices& choices) {
         for (const auto& [text, chosen] : choices)
             if (!haveSameSettings(chosen.adapted().scenario, setup.scenario))
-                lines.push_back({start + " > " + text,
-                    [setup, chosen = chosen] { return runAnswer(afterChoice(setup, chosen)); }});
+                lines.push_back({start + " > " + text, setup.request,
+                    [setup, chosen = chosen] { return afterChoice(setup, chosen); }});
     }
 
-    void addStart(const QString& start, const ComparedSetup& setup, bool withRealModels) {
-        lines.push_back({start, [setup] { return runAnswer(setup); }});
+    void addStart(const QString& start, const ScenarioRequest& before, const ComparedSetup& setup,
+        bool withRealModels) {
+        lines.push_back({start, before, [setup] { return setup; }});
         addChoices(start, setup, setupBarChoices(setup.request, withRealModels));
         for (const BaselineEntry& entry : baselineEntries(setup))
             if (!entry.isCurrent)
-                lines.push_back({start + " > baseline " + entry.text, [setup, entry] {
-                                     return runAnswer(ComparedSetup(setup.request, entry.choice));
-                                 }});
+                lines.push_back({start + " > baseline " + entry.text, before,
+                    [setup, entry] { return ComparedSetup(setup.request, entry.choice); }});
         const WhatIfQuestion question{
             .request = WhatIfRequest(setup.request, setup.scenario.cluster.compute.seconds),
             .architectures = std::vector<ArchitectureKind>(),
@@ -188,19 +227,69 @@ private:
     }
 };
 
+QStringList storedLines(const char* name) {
+    QFile file(sourcePath("tests/views/charts/") + name);
+    return file.open(QIODevice::ReadOnly) ? QString::fromUtf8(file.readAll()).trimmed().split('\n')
+                                          : QStringList();
+}
+
+/// A pattern for each phrase of difference.cpp.
+QList<QRegularExpression> causePhrases() {
+    QFile source(sourcePath("engine/answer/difference.cpp"));
+    const QString code = source.open(QIODevice::ReadOnly) ? source.readAll() : QByteArray();
+    QList<QRegularExpression> phrases;
+    for (const auto& call :
+        QRegularExpression("\\btr\\(\\s*\"((?:[^\"]|\"\\s+\")*)\"\\)").globalMatch(code)) {
+        QStringList parts = call.captured(1)
+                                .remove(QRegularExpression("\"\\s+\""))
+                                .split(QRegularExpression("%\\d"));
+        for (QString& part : parts)
+            part = QRegularExpression::escape(part);
+        phrases << QRegularExpression(
+            parts.join("[^|]+") + "[^|]*$", QRegularExpression::CaseInsensitiveOption);
+    }
+    return phrases;
+}
+
+/// What the user does to get the baseline: choose its architecture or its workers, or else undo.
+ScenarioRequest choiceOfBaseline(
+    const TableLine& line, const ComparedSetup& setup, const Scenario& baseline) {
+    if (baseline.cluster.workers != setup.scenario.cluster.workers)
+        return setup.request.withWorkers(baseline.cluster.workers);
+    return baseline.architecture.kind != setup.scenario.architecture.kind
+        ? setup.request.withArchitecture(baseline.architecture.kind)
+        : line.before;
+}
+
+/// Equal settings have equal times, so only a sample of them is simulated.
+QStringList untrueBaselines(const std::vector<TableLine>& lines) {
+    QStringList untrue;
+    for (std::size_t index = 0; index < lines.size(); ++index) {
+        const ComparedSetup setup = lines[index].setup();
+        if (!setup.baseline)
+            continue;
+        const ComparedSetup chosen(choiceOfBaseline(lines[index], setup, setup.baseline->scenario));
+        if (haveSameSettings(chosen.scenario, setup.baseline->scenario)
+            && index % byTier(97U, 29U, 1U) != 0)
+            continue;
+        const SetupAnswer stated = shownAnswer(setup).value_or(SetupAnswer());
+        if (stated.baseline && stated.baseline->value
+            && stated.baseline->value != shownAnswer(chosen).value_or(SetupAnswer()).own.value)
+            untrue << lines[index].choice + " | " + stated.headline();
+    }
+    return untrue;
+}
+
 /// No line of the file may contain one of the `forbidden` texts.
 void checkTable(const std::vector<TableLine>& lines, const char* name, QStringList forbidden) {
     const auto textOf = [&lines](std::size_t index) -> QString {
         try {
-            return (lines[index].choice + " | " + lines[index].answer()).trimmed();
+            return (lines[index].choice + " | " + answerLine(lines[index].setup())).trimmed();
         } catch (const Error& error) {
             return lines[index].choice + " | " + noAnswer + ": " + error.what();
         }
     };
-    QFile file(sourcePath("tests/views/charts/") + name);
-    QVERIFY(file.open(QIODevice::ReadOnly));
-    const QStringList expected = QString::fromUtf8(file.readAll()).trimmed().split('\n');
-    file.close();
+    const QStringList expected = storedLines(name);
     if (const QString pattern = qEnvironmentVariable("RINGSIDE_WRITE_ANSWERS");
         !pattern.isEmpty()) {
         const std::vector<QString> texts = sideBySide(lines.size(), [&](std::size_t index) {
@@ -209,6 +298,7 @@ void checkTable(const std::vector<TableLine>& lines, const char* name, QStringLi
                 = old.startsWith(lines[index].choice) && !old.contains(QRegularExpression(pattern));
             return stays ? old : textOf(index);
         });
+        QFile file(sourcePath("tests/views/charts/") + name);
         QVERIFY(file.open(QIODevice::WriteOnly));
         for (const QString& text : texts)
             QVERIFY(file.write(text.toUtf8() + '\n') > 0);
@@ -217,9 +307,16 @@ void checkTable(const std::vector<TableLine>& lines, const char* name, QStringLi
     QCOMPARE(expected.size(), std::ssize(lines));
     for (const QString& text : forbidden << noAnswer << impossibleFactor)
         QCOMPARE(expected.filter(text), QStringList());
-    const std::size_t stride = byTier(29U, 7U, 1U);
-    for (std::size_t index = 0; index < lines.size(); index += stride)
-        QCOMPARE(textOf(index), expected[qsizetype(index)]);
+    std::set<qsizetype> checked;
+    for (qsizetype index = 0; index < expected.size(); index += byTier(29, 7, 1))
+        checked.insert(index);
+    for (const QRegularExpression& phrase : causePhrases())
+        if (const qsizetype index = expected.indexOf(
+                QRegularExpression(".*" + phrase.pattern(), phrase.patternOptions()));
+            index >= 0)
+            checked.insert(index);
+    for (const qsizetype index : checked)
+        QCOMPARE(textOf(std::size_t(index)), expected[index]);
 }
 
 } // namespace
@@ -243,6 +340,55 @@ private slots:
         AnswerTable table;
         table.addRealModels();
         checkTable(table.lines, "real_answers.txt", {"cannot be run", "measured by the run"});
+    }
+
+    void everyPhraseOfTheCauseHasALine() {
+        const QStringList lines = storedLines("answers.txt") + storedLines("real_answers.txt");
+        const QList<QRegularExpression> phrases = causePhrases();
+        QVERIFY(phrases.size() > 50);
+        QStringList unused;
+        for (const QRegularExpression& phrase : phrases)
+            if (lines.filter(phrase).isEmpty())
+                unused << phrase.pattern().remove('\\');
+        QVERIFY2(unused.isEmpty(), qPrintable(unused.join('\n')));
+    }
+
+    void choosingTheBaselineGivesItsStatedTime() {
+        AnswerTable table;
+        table.addTutorial();
+        table.addRealModels();
+        const QStringList untrue = untrueBaselines(table.lines);
+        for (const QString& line : untrue)
+            qWarning("%s", qPrintable(line));
+        QCOMPARE(untrue.size(), 0);
+    }
+
+    void everyClickWinsAgainstItsTrueBaseline() {
+        AnswerTable table;
+        table.addTutorial();
+        table.addRealModels();
+        const QStringList stored = storedLines("answers.txt") + storedLines("real_answers.txt");
+        QCOMPARE(stored.size(), std::ssize(table.lines));
+        int clicks = 0;
+        for (qsizetype index = 0; const TableLine& line : table.lines) {
+            if (!stored[index++].contains(" Try ") || clicks++ % byTier(29, 7, 1) != 0)
+                continue;
+            const ComparedSetup asked = line.setup();
+            const std::optional<WinOffer> offer
+                = shownAnswer(asked).value_or(SetupAnswer()).hint.offer;
+            if (!offer || !offer->setup.baseline)
+                QFAIL(qPrintable(line.choice));
+            const ComparedSetup& setup = offer->setup;
+            const ArchitectureKind kind = setup.baseline->scenario.architecture.kind;
+            const ComparedSetup chosen(kind != setup.request.architecture()
+                    ? setup.request.withArchitecture(kind)
+                    : setup.baseline->request);
+            const double ratio = shownAnswer(setup).value_or(SetupAnswer()).own.value.value_or(NAN)
+                / shownAnswer(chosen).value_or(SetupAnswer()).own.value.value_or(NAN);
+            const bool isRate = supports(setup.scenario, Capability::GpuCosts);
+            QVERIFY2((isRate ? 1 / ratio : ratio) <= 0.9, qPrintable(line.choice));
+        }
+        QVERIFY(clicks > 0);
     }
 };
 
