@@ -1,9 +1,10 @@
 # The sources that the desktop and the browser share. They may use only the part of Qt that qt/ provides.
 
 # shared_module(FOLDER [EXCEPT NAME...]) takes a whole module, so that new files need no entry here.
-foreach(module answer catalog collectives nn node scenario setup sim strategies theory trace words)
+foreach(module catalog collectives nn node scenario setup sim strategies theory trace words)
   shared_module(engine/${module})
 endforeach()
+shared_module(engine/answer EXCEPT run_answer)
 shared_module(engine/prediction EXCEPT calibration_cache)
 shared_module(engine/results EXCEPT data_check host)
 shared_module(engine/simulated EXCEPT played_speed)

@@ -79,7 +79,8 @@ RunMetrics metricsOfPhase(const RunResult& result, const PhaseTotals& totals,
 
 } // namespace
 
-std::vector<ComparedPhase> readComparedPhases(const std::string& path, const RunResult& result) {
+std::vector<ComparedPhase> readComparedPhases(
+    const std::string& path, const RunResult& result, const std::function<void()>& onBatch) {
     if (PhaseList(result.scenario, result.changes).size() == 1)
         return {};
     RunAnalysis analysis(result.scenario, RunAnalysis::Depth::Culprits,
@@ -88,6 +89,8 @@ std::vector<ComparedPhase> readComparedPhases(const std::string& path, const Run
     std::vector<RoundRow> rounds;
     RunReader reader(path);
     readBatches(reader, [&](const RunBatch& batch) {
+        if (onBatch)
+            onBatch();
         rounds.insert(rounds.end(), batch.rounds.begin(), batch.rounds.end());
         analysis.add(batch);
         times.add(batch);
@@ -112,6 +115,11 @@ std::vector<ComparedPhase> readComparedPhases(const std::string& path, const Run
             .accounts = totals.accounts,
             .waits = analysis.waits(index).waits,
             .verdict = analysis.verdict(index)});
+        if (const double step
+            = phase.isDisrupted() ? survivorStepSeconds(phase, totals.periods) : 0;
+            step > 0)
+            found.back().survivorEpochSeconds = wholeEpochFactor(phase.scenario, result.run.samples)
+                * epochSeconds(phase.scenario, result.run, {step, times.stepTime(index).perRound});
     }
     return found;
 }

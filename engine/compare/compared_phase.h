@@ -7,6 +7,7 @@
 #include "engine/scenario/scenario.h"
 #include "engine/trace/phases.h"
 
+#include <functional>
 #include <optional>
 #include <string>
 #include <vector>
@@ -24,11 +25,14 @@ struct ComparedPhase {
     std::vector<NodeAccount> accounts; ///< by rank; only the times of the states are set
     std::vector<WaitSums> waits; ///< by rank
     RunVerdict verdict;
+    /// After a death, for as many samples as before; see survivorStepSeconds().
+    double survivorEpochSeconds = 0;
 };
 
 /// The phases of a run that have a complete step; the last phase alone if none has. Empty for a run
 /// with one phase, whose results are those of the whole run. Throws FileError.
-std::vector<ComparedPhase> readComparedPhases(const std::string& path, const RunResult& result);
+std::vector<ComparedPhase> readComparedPhases(
+    const std::string& path, const RunResult& result, const std::function<void()>& onBatch = {});
 
 /// In English: "from 4.3 s", "until 4.3 s" or "from 1 s to 4.3 s, after a fault".
 std::string phaseSpanText(const ComparedPhase& phase);

@@ -52,13 +52,20 @@ bool shareOrigin(const ComparedRun& a, const ComparedRun& b) {
     return (a.result.run.fork || b.result.run.fork) && !origin(a).empty() && origin(a) == origin(b);
 }
 
-ComparedRun readComparedRun(const std::string& path) {
+ComparedRun readComparedRun(const std::string& path, const std::function<void()>& onBatch) {
+    RunResult result = resultFromRecord(path, stepEstimator(), onBatch);
+    result.eagerRounds = {};
+    result.updates = {};
+    return comparedRunOf(path, std::move(result), onBatch);
+}
+
+ComparedRun comparedRunOf(
+    const std::string& path, RunResult result, const std::function<void()>& onBatch) {
     ComparedRun run;
     run.path = path;
-    run.result = resultFromRecord(path, stepEstimator());
-    run.result.eagerRounds = {};
-    run.result.updates = {};
-    run.phases = readComparedPhases(path, run.result);
+    run.result = std::move(result);
+    run.phases = readComparedPhases(path, run.result, onBatch);
+    run.baseline = readBaseline(path);
     run.phaseIndex = run.phases.empty() ? 0 : run.phases.size() - 1;
     const LibraryEntry entry = readLibraryEntry(path);
     run.title = entry.title();

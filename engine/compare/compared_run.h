@@ -3,9 +3,11 @@
 
 #include "engine/compare/compared_phase.h"
 #include "engine/library/library_entry.h"
+#include "engine/record/stored_baseline.h"
 #include "engine/results/result.h"
 
 #include <array>
+#include <functional>
 #include <optional>
 #include <string>
 
@@ -16,13 +18,14 @@ struct ComparedRun {
     std::string path;
     std::string title; ///< as the library has it
     RunStanding standing = RunStanding::Finished;
-    RunResult result; ///< without the rows of single rounds and updates
+    RunResult result; ///< readComparedRun() drops the rows of single rounds and updates
     /// A fork: cluster seconds of its original at which it left; none: no fork, or that file is not
     /// where it was.
     std::optional<double> leftAtS;
     /// Of a run that was changed; see readComparedPhases().
     std::vector<ComparedPhase> phases;
     std::size_t phaseIndex = 0; ///< the one that it stands for; readComparedRun() takes the last
+    std::optional<StoredBaseline> baseline;
 
     /// The phase that its speed and time shares describe; null: they describe the whole run.
     const ComparedPhase* phase() const { return phases.empty() ? nullptr : &phases[phaseIndex]; }
@@ -38,8 +41,12 @@ Step roundsBefore(const ComparedRun& run);
 bool shareOrigin(const ComparedRun& a, const ComparedRun& b);
 
 /// Reads a run file, also an unfinished or a growing one. Blocks as long as the whole record takes.
-/// Throws FileError.
-ComparedRun readComparedRun(const std::string& path);
+/// Throws FileError. For `onBatch`, see resultFromRecord().
+ComparedRun readComparedRun(const std::string& path, const std::function<void()>& onBatch = {});
+
+/// The same for a result that was read from this file, with a verdict. It keeps all its rows.
+ComparedRun comparedRunOf(
+    const std::string& path, RunResult result, const std::function<void()>& onBatch = {});
 
 /// Time that a worker spent on average, as shares of its whole time (0..1).
 struct TimeShares {

@@ -4,6 +4,7 @@
 #include "engine/record/deprecated_names.h"
 #include "engine/record/model_tables.h"
 #include "engine/record/sql.h"
+#include "engine/record/stored_baseline.h"
 
 namespace ringside {
 
@@ -87,7 +88,8 @@ std::string schemaStatements() {
         + std::string(firstTables) + createTable<HostRow>()
         + createTable<NodeAccount>("rank INTEGER PRIMARY KEY /* workers first, then servers */,\n  "
                                    "  name TEXT NOT NULL /* worker-0, server-0, ... */")
-        + OfSequencedRows<Tables>::sql() + modelTableStatements() + std::string(eventView)
+        + OfSequencedRows<Tables>::sql() + modelTableStatements() + baselineTableStatement()
+        + std::string(eventView)
         + "INSERT INTO meta VALUES ('times', 'picoseconds of cluster time');\n";
 }
 

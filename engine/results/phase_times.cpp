@@ -4,6 +4,7 @@
 #include "engine/record/record.h"
 #include "engine/record/throughput.h"
 #include "engine/scenario/architectures.h"
+#include "engine/scenario/cluster/topology.h"
 #include "engine/scenario/whole_epoch.h"
 
 #include <algorithm>
@@ -30,6 +31,22 @@ double epochSecondsOfRun(const Scenario& scenario, const RunRow& run, const EndR
     const double steps = bySamples ? static_cast<double>(gradients) / scenario.cluster.workers
                                    : static_cast<double>(run.steps);
     return steps > 0 ? end.cluster.seconds() / steps * static_cast<double>(run.stepsPerEpoch) : 0;
+}
+
+double survivorStepSeconds(const Phase& phase, const std::vector<double>& periods) {
+    std::vector<double> living;
+    for (Rank worker = 0; worker < std::ssize(periods); ++worker)
+        if (std::ranges::count(phase.disruptions, Disruption{Disruption::Kind::Dead, worker}) == 0)
+            living.push_back(periods[std::size_t(worker)]);
+    if (living.empty() || living.size() + phase.disruptions.size() != periods.size()
+        || phase.scenario.architecture.onDeath != OnDeath::Continue
+        || std::ranges::min(living) <= 0)
+        return 0;
+    const double slowest = std::ranges::max(living);
+    double rate = 0;
+    for (const double period : living)
+        rate += 1 / (workersRunSameSteps(phase.scenario) ? slowest : period);
+    return double(periods.size()) / rate;
 }
 
 PhaseTimes::PhaseTimes(const Scenario& scenario)

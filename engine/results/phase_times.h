@@ -24,6 +24,10 @@ double epochSeconds(const Scenario&, const RunRow&, const StepTime&);
 double epochSecondsOfRun(const Scenario&, const RunRow&, const EndRow&, std::span<const EpochRow>,
     std::int64_t gradients);
 
+/// The time in which the surviving workers compute as many gradients as there were workers. It is
+/// 0 during any other fault, and until each survivor's pace is known.
+double survivorStepSeconds(const Phase&, const std::vector<double>& periods);
+
 /// Times the phases of a run. It needs neither messages nor states.
 class PhaseTimes {
 public:

@@ -48,7 +48,7 @@ public:
                 = [this](const WaitInterval& wait) { m_result.steadyState->add(wait); };
     }
 
-    RunResult gather();
+    RunResult gather(const std::function<void()>& onBatch);
 
 private:
     static int nodeCount(const Scenario& scenario) {
@@ -76,14 +76,16 @@ private:
     RunResult m_result;
 };
 
-RunResult Gatherer::gather() {
+RunResult Gatherer::gather(const std::function<void()>& onBatch) {
     m_result.scenario = m_reader.scenario();
     m_result.host = m_reader.host();
     if (isEager(m_result.scenario.architecture.kind))
         m_result.eager.emplace(m_result.scenario);
     if (m_result.scenario.architecture.overlap != Overlap::None)
         m_overlap.emplace(m_result.scenario.cluster.workers);
-    readBatches(m_reader, [this](RunBatch& batch) {
+    readBatches(m_reader, [&](RunBatch& batch) {
+        if (onBatch)
+            onBatch();
         add(batch);
         m_result.accounts = std::move(batch.accounts);
     });
@@ -353,8 +355,9 @@ void addMetrics(Json& json, const RunResult& result) {
 
 } // namespace
 
-RunResult resultFromRecord(const std::string& path, const StepEstimator& estimator) {
-    RunResult result = Gatherer(path, estimator).gather();
+RunResult resultFromRecord(
+    const std::string& path, const StepEstimator& estimator, const std::function<void()>& onBatch) {
+    RunResult result = Gatherer(path, estimator).gather(onBatch);
     result.v1Timing = readV1Timing(path);
     result.data = readRecordedData(path);
     return result;

@@ -13,6 +13,7 @@
 
 #include <nlohmann/json_fwd.hpp>
 
+#include <functional>
 #include <string>
 
 namespace ringside {
@@ -56,8 +57,10 @@ struct RunResult {
 
 /// Reads a whole record. An unfinished one gives what it has: `ended` false, with the reason, up
 /// to its last event; accounts that its nodes did not tell are counted from the events. Throws
-/// FileError. The result has a verdict only with an estimator.
-RunResult resultFromRecord(const std::string& path, const StepEstimator& = {});
+/// FileError. The result has a verdict only with an estimator. `onBatch` is called for each
+/// batch of rows, and may throw to stop.
+RunResult resultFromRecord(
+    const std::string& path, const StepEstimator& = {}, const std::function<void()>& onBatch = {});
 /// Why the run ended, in English; empty: it came to its end.
 std::string reasonOf(const RunResult&);
 /// The result in the words and order of the contract; numbers that are not finite are null.

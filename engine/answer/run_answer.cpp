@@ -1,0 +1,230 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/answer/run_answer.h"
+
+#include "engine/answer/difference.h"
+#include "engine/answer/run_baseline.h"
+#include "engine/answer/win_hint.h"
+#include "engine/compare/compared_run.h"
+#include "engine/scenario/sample_count.h"
+#include "engine/scenario/workload.h"
+#include "engine/words/number_text.h"
+#include "engine/words/verdict_words.h"
+
+#include <QCoreApplication>
+#include <QStringList>
+
+#include <cmath>
+
+namespace ringside {
+
+namespace {
+
+QString phaseBaselineName(const Phase& before, const Phase& after) {
+    QStringList parts;
+    if (before.disruptions != after.disruptions)
+        parts << QCoreApplication::translate("Tried", "with %1")
+                     .arg(workersText(before.scenario.cluster.workers
+                         - static_cast<int>(before.disruptions.size())));
+    if (before.scenario != after.scenario)
+        parts << baselineName(before.scenario, after.scenario);
+    return parts.isEmpty() ? QCoreApplication::translate("Tried", "before the stall")
+                           : parts.join(QStringLiteral(", "));
+}
+
+QString shapedRunNote(const RunRow& run) {
+    const QString busy = QCoreApplication::translate(
+        "ModelTest", "The computer was busy: close other programs and measure again.");
+    return (run.hostBusy ? busy + u' ' : QString())
+        + QCoreApplication::translate("ModelTest",
+            "Real TCP, slowed down %1× and scaled back. The time includes start-up, and transfers "
+            "count as waiting.")
+              .arg(run.shapingSlowdown);
+}
+
+/// Of the whole run if `phase` is null.
+PhaseResult recordedResult(const ComparedRun& run, const ComparedPhase* phase) {
+    PhaseResult result;
+    result.phase.scenario = phase ? phase->scenario : run.settings();
+    clearPlans(result.phase.scenario);
+    result.verdict = phase ? phase->verdict : run.result.verdict;
+    result.isMeasured = run.result.run.kind == RunKind::Measured;
+    result.run = &run.result.run;
+    const RunMetrics metrics = phase ? phase->metrics : runMetrics(run.result);
+    double seconds
+        = isTimedPerStep(result.phase.scenario) ? metrics.stepSeconds : metrics.wholeEpochSeconds;
+    if (phase && !phase->disruptions.empty()) {
+        result.phase.disruptions = phase->disruptions;
+        seconds = phase->survivorEpochSeconds;
+    }
+    if (seconds > 0)
+        result.seconds = seconds;
+    return result;
+}
+
+/// Only for its note.
+ComparedSetup setupWithoutBaseline(const Scenario& settings) {
+    if (supports(settings, Capability::Reconfiguration))
+        return ComparedSetup(ScenarioRequest::exactly(settings));
+    return ComparedSetup();
+}
+
+AnswerQuestion questionOfTwoRuns(const ComparedRun& run, const ComparedRun& first) {
+    const PhaseResult own = recordedResult(run, run.phase()),
+                      other = recordedResult(first, first.phase());
+    const Scenario &settings = own.phase.scenario, &earlier = other.phase.scenario;
+    const bool hasFault = own.phase.isDisrupted() || other.phase.isDisrupted();
+    BaselineChoice choice;
+    choice.chosen = ScenarioRequest::exactly(earlier);
+    ComparedSetup setup(ScenarioRequest::exactly(settings), choice);
+    if (!setup.baseline || hasFault)
+        setup.baseline = Baseline{
+            *choice.chosen, earlier, QCoreApplication::translate("Tried", "the first run")};
+    AnswerQuestion question = questionOfPhase(own, setup);
+    question.facts.other = {other.seconds};
+    if (hasFault || other.isMeasured || !own.seconds || !other.seconds)
+        question.ownInput = question.baselineInput = std::nullopt;
+    return question;
+}
+
+AnswerQuestion questionOfOneRun(const ComparedRun& run) {
+    PhaseResult own = recordedResult(run, run.phase());
+    if (own.phase.isDisrupted()) {
+        std::optional<PhaseResult> before;
+        for (std::size_t index = 0; index < run.phaseIndex; ++index)
+            if (PhaseResult earlier = recordedResult(run, &run.phases[index]); earlier.seconds)
+                before = std::move(earlier);
+        return questionOfFault(own, before);
+    }
+    const std::optional<ComparedSetup> setup = run.baseline && runMetrics(run.result).steps > 0
+        ? restoredSetup(*run.baseline, own.phase.scenario)
+        : std::nullopt;
+    if (!setup) {
+        AnswerQuestion question = questionOfPhase(own, setupWithoutBaseline(own.phase.scenario));
+        if (!run.phase() || runMetrics(run.result).steps == 0) // its own time is exact
+            question.ownInput.reset();
+        return question;
+    }
+    if (!smallerStepText(setup->scenario, own.phase.scenario).isEmpty()
+        && run.baseline->isReduced) {
+        own.phase.scenario = setup->scenario;
+        own.seconds.reset();
+        own.illustration = &run.result.scenario;
+    }
+    AnswerQuestion question = questionOfPhase(own, *setup);
+    question.facts.other = {question.baselineInput ? std::nullopt : run.baseline->seconds};
+    question.setup = setup;
+    return question;
+}
+
+/// Two runs keep their recorded times, so only their difference is simulated.
+SimulatedAnswer simulateQuestion(
+    const AnswerQuestion& question, bool keepsTimes, const AnswerEstimator& estimate) {
+    const std::optional<ModelInput>&own = question.ownInput, &other = question.baselineInput;
+    SimulatedAnswer found;
+    if (own && !keepsTimes)
+        found.own = timeOfEstimate(own->scenario, estimate(*own));
+    if (other && !keepsTimes)
+        found.other = timeOfEstimate(other->scenario, estimate(*other));
+    if (own && other)
+        found.difference = differenceText(*own, *other, estimate);
+    if (own && other && question.setup)
+        found.hint = winHint(*question.setup, estimate);
+    if (own && !question.facts.verdict)
+        found.verdict = simulatedVerdict(*own);
+    return found;
+}
+
+/// Whether the run's verdict is about another period than the headline, and must name it.
+bool needsOwnVerdict(const ComparedRun& run, const AnswerFacts& facts, const RunVerdict& verdict) {
+    constexpr double maxDeviation = 0.02;
+    if (PhaseList(run.result.scenario, run.result.changes).last().isDisrupted())
+        return true;
+    const double seconds = facts.own.value.value_or(0);
+    return !facts.baseline
+        && (run.phase() || verdict.since || seconds <= 0
+            || std::abs(verdict.totalSeconds - seconds) > maxDeviation * seconds);
+}
+
+} // namespace
+
+SetupAnswer runAnswer(
+    const ComparedRun& run, const ComparedRun* first, const AnswerEstimator& estimate) {
+    const RunResult& result = run.result;
+    if (supports(result.scenario, Capability::Training) && result.run.samples > 0
+        && !heardSampleCount(result.scenario))
+        rememberSampleCount(result.scenario.data, result.run.samples);
+    const AnswerQuestion question = first ? questionOfTwoRuns(run, *first) : questionOfOneRun(run);
+    SetupAnswer answer
+        = answerOfQuestion(question, simulateQuestion(question, first != nullptr, estimate));
+    if (!first && answer.own.fits && result.verdict
+        && needsOwnVerdict(run, question.facts, *result.verdict)) {
+        answer.cause = (verdictWords(*result.verdict) + u' ' + question.facts.note).simplified();
+        answer.details.clear();
+    }
+    return answer;
+}
+
+QString standaloneHeadline(const SetupAnswer& answer) {
+    return answer.baseline && !answer.factor && !answer.lead.isEmpty()
+        ? QStringLiteral("%1 (%2)").arg(answer.headline(), answer.baselineTag())
+        : answer.headline();
+}
+
+QString answerParagraph(const SetupAnswer& answer) {
+    const QString headline = standaloneHeadline(answer);
+    return QStringList{
+        headline.isEmpty() ? headline : headline + u'.', answer.cause, answer.hint.condition}
+        .join(u' ')
+        .simplified();
+}
+
+AnswerQuestion questionOfPhase(const PhaseResult& own, const ComparedSetup& setup) {
+    AnswerQuestion question{{own.phase.scenario, setup.baseline, setup.note, {own.seconds}}};
+    AnswerFacts& facts = question.facts;
+    if (own.illustration)
+        facts.note += u' ' + smallerStepText(facts.scenario, *own.illustration);
+    else
+        facts.verdict = own.verdict;
+    if (own.run && own.run->hasShapedLinks())
+        facts.note += u' ' + shapedRunNote(*own.run);
+    if (!own.isMeasured)
+        question.ownInput = simulationInput(facts.scenario);
+    if (setup.baseline && !own.isMeasured)
+        question.baselineInput = simulationInput(setup.baseline->scenario);
+    return question;
+}
+
+AnswerQuestion questionOfFault(const PhaseResult& own, const std::optional<PhaseResult>& before) {
+    AnswerQuestion question{
+        .facts = {.scenario = own.phase.scenario, .own = {own.seconds}}, .hasPrice = false};
+    if (before) {
+        question.facts.baseline = Baseline{.request = ScenarioRequest(before->phase.scenario),
+            .scenario = before->phase.scenario,
+            .name = phaseBaselineName(before->phase, own.phase)};
+        question.facts.other = {before->seconds};
+    }
+    return question;
+}
+
+SetupAnswer answerOfQuestion(const AnswerQuestion& question, const SimulatedAnswer& found) {
+    AnswerFacts facts = question.facts;
+    const auto take = [](SetupResult& shown, const SetupResult& simulated) {
+        if (simulated.isPending || (simulated.value && !(simulated.isApproximate && shown.value)))
+            shown = simulated;
+    };
+    take(facts.own, found.own);
+    take(facts.other, found.other);
+    if (const std::optional<RunVerdict>& live = question.facts.verdict; found.verdict) {
+        facts.verdict = found.verdict;
+        if (live && live->kind != RunVerdict::Kind::TooFewSteps) {
+            facts.verdict->staleShare = live->staleShare; // these always come from the processes
+            facts.verdict->skippedShare = live->skippedShare;
+            facts.verdict->guessingAccuracy = live->guessingAccuracy;
+        }
+    }
+    facts.difference = found.difference;
+    facts.hint = found.hint;
+    return makeAnswer(facts);
+}
+
+} // namespace ringside

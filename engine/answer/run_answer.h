@@ -1,0 +1,63 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "engine/answer/simulated_result.h"
+#include "engine/record/rows.h"
+#include "engine/trace/phases.h"
+
+#include <optional>
+
+namespace ringside {
+
+struct ComparedRun;
+
+/// The answer of a run file, for the phase that `run` stands for. It is compared with `first`, or
+/// else with its stored baseline. May simulate for some seconds, and passes on what `estimate`
+/// throws.
+SetupAnswer runAnswer(const ComparedRun& run, const ComparedRun* first = nullptr,
+    const AnswerEstimator& estimate = directAnswerEstimator());
+
+/// The headline for an output without the GUI's list of baselines, so it names one that gives no
+/// factor too.
+QString standaloneHeadline(const SetupAnswer&);
+/// That headline and the cause, as sentences.
+QString answerParagraph(const SetupAnswer&);
+
+// The steps of runAnswer(), which the GUI takes one by one while a run grows or is read.
+
+/// What is known of one phase of a run.
+struct PhaseResult {
+    Phase phase;
+    std::optional<double> seconds; ///< per epoch, or per step if isTimedPerStep()
+    std::optional<RunVerdict> verdict;
+    bool isMeasured = false;
+    const RunRow* run = nullptr;
+    /// The smaller step that was recorded in its place; see smallerStepText().
+    const Scenario* illustration = nullptr;
+};
+
+struct AnswerQuestion {
+    AnswerFacts facts; ///< with the results of runs, as far as there are any
+    /// What is simulated in place of those results; see simulationInput().
+    std::optional<ModelInput> ownInput, baselineInput;
+    bool hasPrice = true;
+    std::optional<ComparedSetup> setup; ///< if the user can change it; see winHint()
+};
+
+/// What the simulations of a question have found so far.
+struct SimulatedAnswer {
+    SetupResult own, other;
+    std::optional<RunVerdict> verdict;
+    QString difference;
+    WinHint hint;
+};
+
+/// For a phase without a fault. A measured time is compared only with a measured one, so without a
+/// `baselineInput` the caller supplies the baseline's time.
+AnswerQuestion questionOfPhase(const PhaseResult&, const ComparedSetup&);
+/// A phase with a fault is compared with the one before it.
+AnswerQuestion questionOfFault(const PhaseResult&, const std::optional<PhaseResult>& before);
+/// Simulated times replace those of runs, unless they are approximate.
+SetupAnswer answerOfQuestion(const AnswerQuestion&, const SimulatedAnswer&);
+
+} // namespace ringside

@@ -1,0 +1,112 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/answer/run_baseline.h"
+
+#include "engine/scenario/schema/json_text.h"
+#include "engine/scenario/schema/scenario_json.h"
+#include "engine/scenario/workload.h"
+#include "engine/words/number_text.h"
+
+#include <QCoreApplication>
+#include <nlohmann/json.hpp>
+
+namespace ringside {
+
+namespace {
+
+/// A run file may be shared, so it does not get the MLP that the user had before another model.
+nlohmann::json storedRequest(const ScenarioRequest& request) {
+    nlohmann::json json = parsedJsonIfAny(request.toText());
+    json["last_mlp"] = "";
+    return json;
+}
+
+/// Names and notes depend on what was asked for, and not only on the two scenarios. A script's
+/// trace is too large to repeat.
+std::string choicesText(const ComparedSetup& setup, const Baseline& baseline) {
+    if (workloadOf(setup.request.origin()) == Workload::Script)
+        return {};
+    return jsonText(nlohmann::json{
+        {"setup", storedRequest(setup.request)}, {"baseline", storedRequest(baseline.request)}});
+}
+
+/// None if the choices are damaged, or lead to other scenarios in this release.
+std::optional<ComparedSetup> setupOfChoices(const StoredBaseline& stored) {
+    const nlohmann::json choices = parsedJsonIfAny(stored.choices);
+    if (!choices.contains("setup") || !choices.contains("baseline"))
+        return std::nullopt;
+    try {
+        const ScenarioRequest own = ScenarioRequest::fromText(jsonText(choices["setup"]));
+        BaselineChoice choice;
+        choice.chosen = ScenarioRequest::fromText(jsonText(choices["baseline"]));
+        ComparedSetup setup(own, choice);
+        if (setup.baseline && haveSameSettings(setup.scenario, stored.setup)
+            && haveSameSettings(setup.baseline->scenario, stored.scenario))
+            return setup;
+    } catch (const Error&) {
+        return std::nullopt;
+    }
+    return std::nullopt;
+}
+
+/// A run may be shorter than its setup asks for.
+bool isRunOfStoredSetup(const Scenario& run, const StoredBaseline& stored) {
+    const Scenario& setup = stored.setup;
+    if (run.architecture.kind != setup.architecture.kind || run.seed != setup.seed
+        || run.python != setup.python)
+        return false;
+    return stored.isReduced || haveSameSettings(run, setup)
+        || (run.cluster.workers == setup.cluster.workers && setupKey(run) == setupKey(setup));
+}
+
+} // namespace
+
+std::optional<StoredBaseline> baselineToStore(
+    const ComparedSetup& setup, std::optional<double> baselineSeconds, bool isReduced) {
+    if (!setup.baseline)
+        return std::nullopt;
+    StoredBaseline stored;
+    stored.name = setup.baseline->name.toStdString();
+    stored.scenario = withoutStaleNotes(setup.baseline->scenario);
+    stored.seconds = baselineSeconds;
+    stored.setup = withoutStaleNotes(setup.scenario);
+    stored.isReduced = isReduced;
+    stored.choices = choicesText(setup, *setup.baseline);
+    return stored;
+}
+
+std::optional<ComparedSetup> restoredSetup(const StoredBaseline& stored, Scenario settings) {
+    clearPlans(settings);
+    if (!isRunOfStoredSetup(settings, stored))
+        return std::nullopt;
+    if (std::optional<ComparedSetup> setup = setupOfChoices(stored))
+        return setup;
+    BaselineChoice choice;
+    choice.chosen = ScenarioRequest::exactly(stored.scenario);
+    ComparedSetup setup(ScenarioRequest::exactly(stored.setup), choice);
+    return setup.baseline ? std::optional(std::move(setup)) : std::nullopt;
+}
+
+QString smallerStepText(const Scenario& asked, const Scenario& reduced) {
+    if (asked.cluster.workers != reduced.cluster.workers)
+        return QCoreApplication::translate(
+            "ShortSimulation", "The picture shows a smaller cluster, of %1.")
+            .arg(workersText(reduced.cluster.workers));
+    if (asked.data != reduced.data)
+        return QCoreApplication::translate("ShortSimulation", "The picture shows simulated steps.");
+    return asked.architecture == reduced.architecture
+        ? QString()
+        : QCoreApplication::translate("ShortSimulation", "The picture has fewer buckets.");
+}
+
+Scenario withoutStaleNotes(Scenario scenario) {
+    for (const BuiltInScenario& builtIn : builtInScenarios()) {
+        if (scenario.notes.empty())
+            break;
+        const Scenario example = scenarioFromJson(builtIn.text);
+        if (example.notes == scenario.notes && !haveSameSettings(example, scenario))
+            scenario.notes.clear();
+    }
+    return scenario;
+}
+
+} // namespace ringside

@@ -1,0 +1,86 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/record/stored_baseline.h"
+
+#include "engine/record/checked_row.h"
+#include "engine/record/new_run_file.h"
+#include "engine/record/run_file.h"
+#include "engine/record/schema.h"
+#include "engine/record/sql.h"
+#include "engine/scenario/schema/data_path.h"
+#include "engine/scenario/schema/recorded_scenario.h"
+#include "engine/scenario/schema/scenario_json.h"
+
+#include <sqlite3.h>
+
+#include <cmath>
+
+namespace ringside {
+
+namespace {
+
+Scenario scenarioInColumn(CheckedRow& row, std::string_view column, const std::string& runFile) {
+    Scenario scenario = scenarioOfRecord(row.text(column, longestScenario));
+    locateRecordedData(scenario.data, runFile);
+    return scenario;
+}
+
+} // namespace
+
+std::string baselineTableStatement() {
+    return R"sql(
+CREATE TABLE baseline ( /* one row if the run's last phase was compared with a baseline */
+    name TEXT NOT NULL /* as in the headline, in the language of the program that wrote it */,
+    scenario TEXT NOT NULL /* the baseline's scenario as JSON */,
+    time_s REAL /* its cluster time per epoch, or per step for a transformer or script; NULL if it was not known */,
+    setup TEXT NOT NULL /* the scenario that was compared with it, as JSON */,
+    reduced INTEGER NOT NULL /* 1 if the run is a shorter or smaller simulation of that scenario */,
+    choices TEXT NOT NULL /* the choices that led to both scenarios, in an internal format */);
+)sql";
+}
+
+void writeBaseline(const std::string& runFile, const std::optional<StoredBaseline>& baseline) {
+    constexpr int busyTimeoutMs = 2000;
+    try {
+        Database database(runFile, SQLITE_OPEN_READWRITE);
+        sqlite3_busy_timeout(database.handle(), busyTimeoutMs);
+        sqlite3_db_config(database.handle(), SQLITE_DBCONFIG_DEFENSIVE, 1, nullptr);
+        sqlite3_db_config(database.handle(), SQLITE_DBCONFIG_TRUSTED_SCHEMA, 0, nullptr);
+        sqlite3_db_config(database.handle(), SQLITE_DBCONFIG_ENABLE_TRIGGER, 0, nullptr);
+        database.execute("BEGIN IMMEDIATE; DELETE FROM baseline");
+        if (baseline) // SQLite stores NaN as NULL
+            Statement(database, "INSERT INTO baseline VALUES (?, ?, ?, ?, ?, ?)")
+                .run(baseline->name, scenarioToText(baseline->scenario),
+                    baseline->seconds.value_or(NAN), scenarioToText(baseline->setup),
+                    baseline->isReduced, baseline->choices);
+        database.execute("COMMIT");
+    } catch (const DatabaseError& error) { // closing the connection has rolled back
+        throw FileError("The baseline was not saved in " + runFile + ": " + reasonOf(error) + '.');
+    }
+}
+
+std::optional<StoredBaseline> readBaseline(const std::string& runFile) {
+    constexpr double minSeconds = 1e-12, maxSeconds = 1e12;
+    try {
+        RunFile file(runFile);
+        if (!hasTable(file.database(), "baseline"))
+            return std::nullopt;
+        Statement statement(file.database(),
+            "SELECT 1, name, scenario, time_s, setup, reduced, choices FROM baseline LIMIT 1");
+        if (!statement.next())
+            return std::nullopt;
+        CheckedRow row(statement, runFile, "baseline");
+        StoredBaseline baseline;
+        baseline.name = row.text("name", longestScenario);
+        baseline.scenario = scenarioInColumn(row, "scenario", runFile);
+        if (const double seconds = row.real("time_s"); seconds > minSeconds && seconds < maxSeconds)
+            baseline.seconds = seconds;
+        baseline.setup = scenarioInColumn(row, "setup", runFile);
+        baseline.isReduced = row.flag("reduced");
+        baseline.choices = row.text("choices", longestScenario);
+        return baseline;
+    } catch (const Error&) {
+        return std::nullopt; // the run is complete without it
+    }
+}
+
+} // namespace ringside
