@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/ringside-cli/command_runs.h"
 
+#include "app/ringside-cli/answer_lines.h"
+#include "app/ringside-cli/chosen_baseline.h"
 #include "app/ringside-cli/messages.h"
-#include "app/ringside-cli/run_answer.h"
 #include "app/ringside-cli/simulation_progress.h"
 #include "app/ringside-cli/summary.h"
 #include "app/ringside-cli/table_arguments.h"
@@ -20,11 +21,31 @@ namespace ringside {
 
 namespace {
 
+/// Without a run file, only the settings and the verdict of the last phase are known.
+ComparedRun simulatedRun(const RunResult& result, const std::optional<StoredBaseline>& baseline,
+    const std::string& record) {
+    const PhaseList phases(result.scenario, result.changes);
+    if (phases.size() > 1 && !record.empty())
+        return comparedRunOf(record, result);
+    ComparedRun run{.result = result, .baseline = baseline};
+    if (phases.size() > 1)
+        run.phases.push_back({.begin = phases.last().begin,
+            .scenario = phases.last().scenario,
+            .disruptions = phases.last().disruptions,
+            .verdict = result.verdict.value_or(RunVerdict())});
+    return run;
+}
+
+/// `record` is empty unless the run file is complete.
 int tell(const RunResult& result, bool json, std::ostream& out,
-    const std::optional<Scenario>& beforeChoice) {
+    const std::optional<Scenario>& beforeChoice, const std::string& record) {
+    const ChosenBaseline chosen = json && record.empty()
+        ? ChosenBaseline()
+        : keepChosenBaseline(result, beforeChoice, record);
     out << (json ? resultText(result, false)
                  : summaryLine(result) + '\n' + workLines(result) + eagerLines(result)
-                + answerLines(result, beforeChoice) + '\n' + nodeTable(result, true))
+                + answerLines(simulatedRun(result, chosen.baseline, record)) + chosen.notes + '\n'
+                + nodeTable(result, true))
         << std::flush;
     sayMissed(result);
     warnAboutMajorityClass(result);
@@ -80,9 +101,9 @@ int simulateAndTell(const Scenario& scenario, SimulateOptions options, bool json
         return result;
     };
     try {
-        return tell(run(), json, out, beforeChoice);
+        return tell(run(), json, out, beforeChoice, options.recordPath);
     } catch (const RecordCutShort& cut) {
-        tell(cut.result(), json, out, beforeChoice);
+        tell(cut.result(), json, out, beforeChoice, {});
         throw;
     }
 }

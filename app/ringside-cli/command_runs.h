@@ -19,7 +19,8 @@ RunResult quietRun(const Scenario&, const std::string& record, Interruption& int
     bool shapesLinks = false);
 
 /// Simulates, prints the result on `out`, and returns the exit code. The result is told
-/// also when its record could not be written to the end. For `beforeChoice`, see answerLines().
+/// also when its record could not be written to the end. For `beforeChoice`, see
+/// keepChosenBaseline().
 int simulateAndTell(const Scenario&, SimulateOptions, bool json, bool progress = false,
     std::ostream& out = std::cout, const std::optional<Scenario>& beforeChoice = std::nullopt);
 

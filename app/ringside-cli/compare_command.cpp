@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "app/ringside-cli/answer_lines.h"
 #include "app/ringside-cli/commands.h"
 #include "app/ringside-cli/messages.h"
 #include "engine/base/error.h"
@@ -105,8 +106,9 @@ std::string accuracyNotes(const RunComparison& comparison) {
 }
 
 std::string comparisonPage(const RunComparison& comparison) {
-    std::string page
-        = runLine("first:  ", comparison.first) + runLine("second: ", comparison.second);
+    std::string page = runLine("first:  ", comparison.first)
+        + runLine("second: ", comparison.second)
+        + answerLines(comparison.second, &comparison.first);
     page += comparison.differences.empty() ? "\nSame scenario.\n" : "\nScenario differences\n";
     for (const ScenarioDifference& difference : comparison.differences)
         page += "  " + difference.text() + '\n';
@@ -131,13 +133,18 @@ std::string comparisonPage(const RunComparison& comparison) {
     return page;
 }
 
+std::string comparisonJsonText(const RunComparison& comparison) {
+    nlohmann::ordered_json json = comparisonToJson(comparison);
+    json["answer"] = answerJson(comparison.second, &comparison.first);
+    return jsonText(json, 2) + '\n';
+}
+
 int compare(const CompareArguments& arguments) {
     const RunComparison comparison
         = compareRuns(readPhaseOfRun(arguments.first, arguments.firstPhase, "--first-phase"),
             readPhaseOfRun(arguments.second, arguments.secondPhase, "--second-phase"),
             arguments.accuracy);
-    std::cout << (arguments.json ? jsonText(comparisonToJson(comparison), 2) + '\n'
-                                 : comparisonPage(comparison))
+    std::cout << (arguments.json ? comparisonJsonText(comparison) : comparisonPage(comparison))
               << std::flush;
     return exitCode::done;
 }
@@ -147,7 +154,7 @@ int compare(const CompareArguments& arguments) {
 void addCompareCommand(CLI::App& program, Chosen& chosen) {
     const auto [command, arguments] = addCommand(program, chosen, "compare",
         "Compare two runs: scenario, times, traffic and accuracy", compare);
-    addValue(command, "FIRST", arguments.first, "A run file")->required();
+    addValue(command, "FIRST", arguments.first, "A run file, which is the baseline")->required();
     addValue(command, "SECOND", arguments.second,
         "The run file to compare with the first. Ratios divide this run's value by the first run's")
         ->required();

@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "app/ringside-cli/answer_lines.h"
 #include "app/ringside-cli/commands.h"
 #include "app/ringside-cli/messages.h"
 #include "app/ringside-cli/summary.h"
 #include "engine/prediction/variant_estimates.h"
+#include "engine/scenario/schema/json_text.h"
 
 #include <iostream>
 
@@ -16,8 +18,16 @@ struct InspectArguments {
 };
 
 int inspect(const InspectArguments& arguments) {
-    const RunResult result = resultFromRecord(arguments.file, stepEstimator());
-    std::cout << (arguments.json ? resultText(result, false) : runPages(result)) << std::flush;
+    const ComparedRun run
+        = comparedRunOf(arguments.file, resultFromRecord(arguments.file, stepEstimator()));
+    if (!arguments.json) {
+        std::cout << runPages(run) << std::flush;
+        return exitCode::done;
+    }
+    nlohmann::ordered_json json = resultJson(run.result);
+    if (run.baseline)
+        json["answer"] = answerJson(run);
+    std::cout << jsonText(json, 2) << std::endl;
     return exitCode::done;
 }
 

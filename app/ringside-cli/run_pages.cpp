@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 
+#include "app/ringside-cli/answer_lines.h"
 #include "app/ringside-cli/messages.h"
 #include "app/ringside-cli/room_pages.h"
 #include "app/ringside-cli/shaping_summary.h"
@@ -162,10 +163,9 @@ std::string replicaLines(const EndRow& end, ArchitectureKind kind) {
 
 } // namespace
 
-std::string runPages(const RunResult& result) {
-    std::string text = summaryLine(result) + '\n' + workLines(result);
-    if (result.verdict)
-        text += "verdict: " + verdictText(*result.verdict) + '\n';
+std::string runPages(const ComparedRun& run) {
+    const RunResult& result = run.result;
+    std::string text = summaryLine(result) + '\n' + workLines(result) + answerLines(run);
     const Scenario& scenario = result.scenario;
     if (const std::optional<MemoryExcess> excess = memoryExcess(scenario))
         text += "out of memory on real GPUs: " + memoryExcessText(*excess) + '\n';

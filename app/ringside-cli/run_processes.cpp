@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/ringside-cli/run_processes.h"
 
+#include "app/ringside-cli/answer_lines.h"
+#include "app/ringside-cli/chosen_baseline.h"
 #include "app/ringside-cli/command_runs.h"
 #include "app/ringside-cli/commands.h"
 #include "app/ringside-cli/control_channel.h"
@@ -9,7 +11,6 @@
 #include "app/ringside-cli/progress_bar.h"
 #include "app/ringside-cli/reserved_record.h"
 #include "app/ringside-cli/room_pages.h"
-#include "app/ringside-cli/run_answer.h"
 #include "app/ringside-cli/shaping_summary.h"
 #include "app/ringside-cli/summary.h"
 #include "app/ringside-cli/table_arguments.h"
@@ -131,17 +132,19 @@ void tellResult(const RunOptions& arguments, const std::string& record, const En
     const RunReport& report) {
     if (end.outcome != Outcome::Stopped && !report.reason().empty())
         say(sentence(report.reason()));
-    if (record.empty() || (arguments.control && !arguments.json))
+    if (record.empty() || (arguments.control && !arguments.json && !arguments.beforeChoice))
         return;
-    const RunResult result = resultFromRecord(record, stepEstimator());
+    ComparedRun run = comparedRunOf(record, resultFromRecord(record, stepEstimator()));
+    const ChosenBaseline chosen = keepChosenBaseline(run.result, arguments.beforeChoice, record);
+    run.baseline = chosen.baseline;
+    const RunResult& result = run.result;
     if (arguments.json)
         std::cout << resultText(result, arguments.control) << std::flush;
     if (!arguments.control && report.hasBegun())
         (arguments.json ? std::cerr : std::cout)
             << summaryLine(result) << '\n'
             << workLines(result) << eagerLines(result) << roomLines(result)
-            << shapingLines(result.run)
-            << answerLines(result, arguments.json ? std::nullopt : arguments.beforeChoice)
+            << shapingLines(result.run) << answerLines(run) << chosen.notes
             << "run file: " << record << std::endl;
     if (!arguments.control)
         warnAboutMajorityClass(result);

@@ -36,7 +36,7 @@ struct RunOptions {
     bool unencrypted = false; ///< between nodes without emulation
     bool shapesLinks = false;
     std::vector<std::string> pythonArguments; ///< see CoordinatorOptions
-    std::optional<Scenario> beforeChoice; ///< see answerLines()
+    std::optional<Scenario> beforeChoice; ///< see keepChosenBaseline()
 };
 /// Adds --record, --json, --progress, --pace, --control and --patience.
 void addRunOptions(CLI::App& command, RunOptions&);

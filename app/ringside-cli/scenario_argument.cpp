@@ -4,6 +4,7 @@
 #include "app/ringside-cli/commands.h"
 #include "app/ringside-cli/messages.h"
 #include "app/ringside-cli/transformer_output.h"
+#include "engine/answer/run_baseline.h"
 #include "engine/data/table_scenario.h"
 #include "engine/prediction/estimator.h"
 #include "engine/record/measured_scenario.h"
@@ -198,7 +199,7 @@ void ScenarioArgument::addTo(CLI::App& command) {
 Scenario ScenarioArgument::loadForRecording(
     const ScenarioUse& use, std::optional<Scenario>* beforeChoice) const {
     AdaptationStart start;
-    Scenario scenario = loadWithCode(use, architecture() ? &start : nullptr);
+    Scenario scenario = withoutStaleNotes(loadWithCode(use, architecture() ? &start : nullptr));
     if (beforeChoice)
         *beforeChoice = start.beforeChoice;
     // A repeated run keeps its path, so that the two scenarios compare as equal.

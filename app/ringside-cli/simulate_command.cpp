@@ -38,8 +38,8 @@ void printPythonOutput(Rank rank, const std::string& output) {
 int simulateScenario(const SimulateArguments& arguments) {
     std::optional<Scenario> beforeChoice;
     // This may wait for a pipe: Ctrl+C ends that.
-    const Scenario asked = arguments.python.appliedTo(
-        arguments.scenario.loadForRecording({.modelled = true, .calibrated = true}, &beforeChoice));
+    const Scenario asked = arguments.python.appliedTo(arguments.scenario.loadForRecording(
+        {.modelled = true, .calibrated = true, .wholeTraining = true}, &beforeChoice));
     if (!arguments.record.empty())
         requireFreePlace(arguments.record);
     Interruption interruption;

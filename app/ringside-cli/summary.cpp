@@ -329,12 +329,16 @@ std::string waitTable(const RunResult& result) {
     return table.text();
 }
 
-std::string resultText(const RunResult& result, bool compact) {
+nlohmann::ordered_json resultJson(const RunResult& result) {
     nlohmann::ordered_json json = resultToJson(result);
     const nlohmann::ordered_json model = json["model"] = modelToJson(result);
     if (result.run.linkBandwidthBitsPerS > 0 && model.is_object())
         json["predicted_epoch_s"] = model["epoch_s"];
-    return jsonText(json, compact ? -1 : 2) + '\n';
+    return json;
+}
+
+std::string resultText(const RunResult& result, bool compact) {
+    return jsonText(resultJson(result), compact ? -1 : 2) + '\n';
 }
 
 } // namespace ringside

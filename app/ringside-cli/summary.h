@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/compare/compared_run.h"
 #include "engine/results/result.h"
 
 #include <string>
@@ -23,11 +24,13 @@ std::string eagerLines(const RunResult&);
 std::string blameTable(const RunResult&);
 /// What every worker waited for.
 std::string waitTable(const RunResult&);
-/// The result as JSON text with a new line at its end; "compact" is one line.
+/// With the prediction for the run.
+nlohmann::ordered_json resultJson(const RunResult&);
+/// The same as text with a new line at its end; "compact" is one line.
 std::string resultText(const RunResult&, bool compact);
 
 /// All that a run file says, for reading: set-up, epochs, nodes, causes of waits, notes,
 /// outcome.
-std::string runPages(const RunResult&);
+std::string runPages(const ComparedRun&);
 
 } // namespace ringside

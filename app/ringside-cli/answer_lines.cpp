@@ -1,0 +1,87 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "app/ringside-cli/answer_lines.h"
+
+#include "engine/advice/layout_text.h"
+#include "engine/answer/run_answer.h"
+#include "engine/base/shown_text.h"
+#include "engine/scenario/transformer/transformer_memory.h"
+#include "engine/scenario/workload.h"
+#include "engine/setup/layout_table.h"
+#include "engine/words/verdict_words.h"
+
+#include <QLocale>
+#include <QRegularExpression>
+#include <nlohmann/json.hpp>
+
+namespace ringside {
+
+namespace {
+
+/// Resolves "2 rack(s)". Qt's English translation would need an application object, which changes
+/// the C locale, and lrelease, which a build without the GUI does not require.
+std::string withPlurals(QString text) {
+    text.replace(QRegularExpression(QStringLiteral(R"((?<![\d.,])(1 [A-Za-z -]+)\(e?s\))")),
+        QStringLiteral("\\1"));
+    text.replace(
+        QRegularExpression(QStringLiteral(R"((?<=[A-Za-z])\((e?s)\))")), QStringLiteral("\\1"));
+    return text.toStdString();
+}
+
+/// Names from a run file, such as that of its Python code, must not control the terminal.
+std::string labelledLine(const char* label, const QString& text) {
+    return text.isEmpty() ? "" : label + shownText(withPlurals(text)) + '\n';
+}
+
+/// Empty if the headline is "Out of memory".
+QString gpuMemoryText(const Scenario& scenario) {
+    if (!supports(scenario, Capability::GpuCosts) || memoryExcess(scenario))
+        return {};
+    const QString needed = QString::fromStdString(
+        memoryRangeText(peakMemory(TransformerCosts(scenario)), engineLanguage()));
+    const double capacity = scenario.cluster.gpu.value_or(GpuSettings()).memoryBytes.value_or(0);
+    return capacity > 0 ? QStringLiteral("%1 of %2 per GPU").arg(needed, gibibyteText(capacity))
+                        : QStringLiteral("%1 per GPU").arg(needed);
+}
+
+SetupAnswer englishAnswer(const ComparedRun& run, const ComparedRun* first) {
+    QLocale::setDefault(QLocale(QLocale::English));
+    return runAnswer(run, first);
+}
+
+/// Empty unless the run has several phases, and a complete step.
+QString meanOverPhases(const ComparedRun& run) {
+    const Scenario& scenario = run.result.scenario;
+    const RunMetrics metrics = runMetrics(run.result);
+    const double seconds
+        = isTimedPerStep(scenario) ? metrics.stepSeconds : metrics.wholeEpochSeconds;
+    return run.phase() && seconds > 0
+        ? comparedText(scenario, seconds) + QStringLiteral(" (mean over the run)")
+        : QString();
+}
+
+} // namespace
+
+std::string answerLines(const ComparedRun& run, const ComparedRun* first) {
+    const SetupAnswer answer = englishAnswer(run, first);
+    QString headline = standaloneHeadline(answer), phase;
+    if (const QString mean = first || !answer.own.fits ? QString() : meanOverPhases(run);
+        headline.isEmpty())
+        headline = mean;
+    else if (!mean.isEmpty())
+        phase = QStringLiteral("the result is for the time %1; %2")
+                    .arg(QString::fromStdString(phaseSpanText(*run.phase())), mean);
+    return labelledLine("memory: ", first ? QString() : gpuMemoryText(answer.own.scenario))
+        + labelledLine("result: ", headline) + labelledLine("verdict: ", answer.explanation())
+        + labelledLine("phase: ", phase);
+}
+
+nlohmann::ordered_json answerJson(const ComparedRun& run, const ComparedRun* first) {
+    using Json = nlohmann::ordered_json;
+    const SetupAnswer answer = englishAnswer(run, first);
+    return {{"headline", withPlurals(standaloneHeadline(answer))},
+        {"cause", withPlurals(answer.cause)},
+        {"baseline", answer.baseline ? Json(withPlurals(answer.baseline->name)) : Json()},
+        {"factor", answer.factor ? Json(*answer.factor) : Json()}};
+}
+
+} // namespace ringside

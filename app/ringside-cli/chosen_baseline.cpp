@@ -1,0 +1,105 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "app/ringside-cli/chosen_baseline.h"
+
+#include "app/ringside-cli/messages.h"
+#include "engine/answer/run_baseline.h"
+#include "engine/answer/simulated_result.h"
+#include "engine/compare/scenario_differences.h"
+#include "engine/results/run_metrics.h"
+#include "engine/trace/phases.h"
+
+#include <QLocale>
+
+#include <cmath>
+
+namespace ringside {
+
+namespace {
+
+/// Where the GUI would adjust other settings than the command line has, these become edits.
+ComparedSetup setupOfChoice(Scenario before, const Scenario& ran) {
+    before.data.path = ran.data.path; // which was made absolute
+    const ArchitectureKind kind = ran.architecture.kind, earlier = before.architecture.kind;
+    if (earlier != kind) {
+        const ScenarioRequest start(before), chosen = start.withArchitecture(kind);
+        for (const ScenarioRequest& request :
+            {chosen, chosen.withEdit(chosen.adapted().scenario, ran)})
+            if (haveSameSettings(request.adapted().scenario, ran))
+                return afterChoice(ComparedSetup(start), request);
+    }
+    const ScenarioRequest exact = ScenarioRequest::exactly(ran);
+    return afterChoice(
+        ComparedSetup(exact.under(earlier != kind ? earlier : ArchitectureKind::Ring)), exact);
+}
+
+/// Explains why the same choice has another result in the GUI.
+std::string guiAdjustmentNotes(const Scenario& before, const Scenario& ran) {
+    const Adaptation gui
+        = ScenarioRequest(before).withArchitecture(ran.architecture.kind).adapted();
+    const PathSet differing = changedPaths(ran, gui.scenario);
+    std::string text;
+    for (const char* path :
+        {"architecture.piece_bytes", "training.recompute", "architecture.data_parallel"})
+        if (gui.errors.empty() && differing.contains(path))
+            text += "note: by default, the GUI also adjusts "
+                + settingChangeText(path, ran, gui.scenario) + ".\n";
+    return text;
+}
+
+/// The baseline is simulated, so it is fair only to a run that the same simulation reproduces.
+bool isReproducedRun(const RunResult& result, const AnswerEstimator& estimate) {
+    constexpr double maxDeviation = 0.02;
+    const std::optional<ModelInput> input = simulationInput(result.scenario);
+    if (!input || !result.ended || result.end.outcome != Outcome::Finished
+        || result.run.hasShapedLinks() || PhaseList(result.scenario, result.changes).size() > 1)
+        return false;
+    const RunMetrics metrics = runMetrics(result);
+    const double seconds
+        = isTimedPerStep(result.scenario) ? metrics.stepSeconds : metrics.wholeEpochSeconds;
+    const SetupResult simulated = timeOfEstimate(result.scenario, estimate(*input));
+    return seconds > 0
+        && (simulated.isApproximate
+            || std::abs(simulated.value.value_or(0) - seconds) <= maxDeviation * seconds);
+}
+
+ChosenBaseline baselineOfChoice(const RunResult& result, const Scenario& before) {
+    QLocale::setDefault(QLocale(QLocale::English));
+    const AnswerEstimator estimate = directAnswerEstimator();
+    const std::optional<ComparedSetup> setup = isReproducedRun(result, estimate)
+        ? std::optional(setupOfChoice(before, result.scenario))
+        : std::nullopt;
+    if (!setup || !haveSameSettings(setup->scenario, result.scenario))
+        return {std::nullopt,
+            "note: this run has no simulated baseline; record a second run and use "
+            "`ringside-cli compare`.\n"};
+    std::string notes = guiAdjustmentNotes(before, result.scenario);
+    std::optional<double> seconds;
+    if (!setup->baseline) {
+        if (!setup->note.isEmpty()
+            && setup->note != ComparedSetup(ScenarioRequest::exactly(result.scenario)).note)
+            notes += "note: " + setup->note.toStdString() + '\n';
+    } else if (const std::optional<ModelInput> input = simulationInput(setup->baseline->scenario)) {
+        if (const SetupResult time = timeOfEstimate(input->scenario, estimate(*input));
+            !time.isApproximate)
+            seconds = time.value;
+    }
+    return {baselineToStore(*setup, seconds), notes};
+}
+
+} // namespace
+
+ChosenBaseline keepChosenBaseline(const RunResult& result,
+    const std::optional<Scenario>& beforeChoice, const std::string& record) {
+    if (!beforeChoice)
+        return {};
+    ChosenBaseline chosen = baselineOfChoice(result, *beforeChoice);
+    try {
+        if (chosen.baseline && !record.empty())
+            writeBaseline(record, chosen.baseline);
+    } catch (const FileError& error) {
+        say(std::string("warning: ") + error.what());
+    }
+    return chosen;
+}
+
+} // namespace ringside
