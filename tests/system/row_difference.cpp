@@ -51,7 +51,7 @@ QString difference(const QString& run, const QString& simulation, const QString&
     QString found;
     for (const QString& table : ask(one,
              "SELECT name FROM sqlite_master WHERE type = 'table' AND name NOT IN ('host', "
-             "'machine', "
+             "'machine', 'baseline', "
              "'note')")) {
         const QStringList left = rowsOf(one, table), right = rowsOf(other, table);
         const auto place = std::ranges::mismatch(left, right);

@@ -38,7 +38,7 @@ class StallsTest : public QObject {
     LensPlayer& player() { return *m_window->bench().player; }
     StageView& stage() { return *m_window->findChild<RunPage*>()->animation(); }
     ClusterControls& controls() { return *stage().findChild<ClusterControls*>(); }
-    QString sentence() { return StatusSentence::ofRun(store(), nullptr); }
+    QString sentence() { return StatusSentence::onScreen(store(), nullptr, {}, {}); }
     static bool eventually(const std::function<bool()>& holds) {
         return QTest::qWaitFor(holds, 120000);
     }

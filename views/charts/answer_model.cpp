@@ -99,23 +99,15 @@ void AnswerModel::compose() {
         m_answer = {};
         return;
     }
-    AnswerFacts facts = m_question->facts;
-    for (std::size_t side = 0; SetupResult * shown : {&facts.own, &facts.other})
-        if (const auto& [input, simulated] = m_sides[side++]; input && !simulated.value)
-            *shown = m_job.busy() ? SetupResult{.isPending = true} : *shown;
-        else if (input && !(simulated.isApproximate && shown->value))
-            *shown = simulated;
-    const std::optional<RunVerdict> live = facts.verdict;
-    if (m_verdict || (m_sides[0].input && m_job.busy()))
-        facts.verdict = m_verdict;
-    if (m_verdict && facts.verdict && live && live->kind != RunVerdict::Kind::TooFewSteps) {
-        facts.verdict->staleShare = live->staleShare; // these always come from the processes
-        facts.verdict->skippedShare = live->skippedShare;
-        facts.verdict->guessingAccuracy = live->guessingAccuracy;
-    }
-    facts.difference = m_difference;
-    facts.hint = m_hint;
-    m_answer = makeAnswer(facts);
+    const auto resultOf = [this](const Simulated& side) {
+        return side.input && !side.result.value ? SetupResult{.isPending = m_job.busy()}
+                                                : side.result;
+    };
+    Question question{m_question->facts};
+    if (!m_verdict && m_sides[0].input && m_job.busy()) // the simulation's is about to replace it
+        question.facts.verdict.reset();
+    m_answer = answerOfQuestion(
+        question, {resultOf(m_sides[0]), resultOf(m_sides[1]), m_verdict, m_difference, m_hint});
     if (m_answer.own.value || !m_answer.own.fits)
         m_answer.price = m_price.line();
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/answer/run_answer.h"
 #include "engine/prediction/epoch_estimate.h"
 #include "views/charts/price_model.h"
 
@@ -13,13 +14,7 @@ namespace ringside {
 class AnswerModel : public QObject {
     Q_OBJECT
 public:
-    struct Question {
-        AnswerFacts facts; ///< with the results of runs, as far as there are any
-        /// What is simulated in place of those results; see simulationInput().
-        std::optional<ModelInput> ownInput, baselineInput;
-        bool hasPrice = true;
-        std::optional<ComparedSetup> setup; ///< if the user can change it; see winHint()
-    };
+    using Question = AnswerQuestion;
 
     /// For a setup that has not run; none if it cannot run, or if only a run can tell its time.
     static std::optional<Question> questionOf(const ComparedSetup&);

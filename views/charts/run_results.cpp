@@ -1,18 +1,16 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/charts/run_results.h"
 
+#include "engine/answer/run_baseline.h"
 #include "engine/answer/simulated_result.h"
 #include "engine/scenario/sample_count.h"
 #include "engine/scenario/workload.h"
-#include "engine/words/number_text.h"
 #include "views/charts/chart_catalog.h"
 #include "views/charts/live_epoch.h"
 #include "views/scenario/background_estimates.h"
 #include "views/session/measurements.h"
 #include "views/session/session.h"
 #include "views/session/short_simulation.h"
-
-#include <QCoreApplication>
 
 #include <utility>
 
@@ -22,44 +20,16 @@ namespace {
 
 constexpr int allTriggers = ~0;
 
-QString phaseBaselineName(const Phase& before, const Phase& after) {
-    QStringList parts;
-    if (before.disruptions != after.disruptions)
-        parts << QCoreApplication::translate("Tried", "with %1")
-                     .arg(workersText(before.scenario.cluster.workers
-                         - static_cast<int>(before.disruptions.size())));
-    if (before.scenario != after.scenario)
-        parts << baselineName(before.scenario, after.scenario);
-    return parts.isEmpty() ? QCoreApplication::translate("Tried", "before the stall")
-                           : parts.join(QStringLiteral(", "));
-}
-
-QString shapedRunNote(const RunRow& run) {
-    const QString busy = QCoreApplication::translate(
-        "ModelTest", "The computer was busy: close other programs and measure again.");
-    return (run.hostBusy ? busy + u' ' : QString())
-        + QCoreApplication::translate("ModelTest",
-            "Real TCP, slowed down %1× and scaled back. The time includes start-up, and transfers "
-            "count as waiting.")
-              .arg(run.shapingSlowdown);
-}
-
-/// A phase with a fault is compared with the one before it.
-AnswerModel::Question questionOfFault(const TriedRow& row, const TriedRow* before) {
-    AnswerModel::Question question{
-        .facts = {.scenario = row.phase.scenario, .own = {row.seconds}}, .hasPrice = false};
-    if (before) {
-        question.facts.baseline = Baseline{.request = before->setup->request,
-            .scenario = before->phase.scenario,
-            .name = phaseBaselineName(before->phase, row.phase)};
-        question.facts.other = {before->shownSeconds()};
-    }
-    return question;
+bool haveSameBaseline(const ComparedSetup& setup, const ComparedSetup* other) {
+    if (!other || !other->baseline || !setup.baseline)
+        return !setup.baseline && !(other && other->baseline);
+    return &setup == other
+        || (setup.request == other->request && setup.baseline->request == other->baseline->request);
 }
 
 } // namespace
 
-RunResults::RunResults(const RunModel& run, const Measurements& measurements)
+RunResults::RunResults(RunModel& run, const Measurements& measurements)
     : m_run(run)
     , m_session(run.session())
     , m_measurements(measurements) {
@@ -179,6 +149,7 @@ void RunResults::beginRun() {
     m_epochs = 0;
     m_phases = 1;
     m_step.reset();
+    m_storedSetup.reset();
     const std::optional<Scenario>& asked = m_session.unreduced();
     m_tried.endRun(asked && !smallerStepText(*asked, m_session.store().scenario()).isEmpty()
             ? asked
@@ -224,39 +195,72 @@ void RunResults::publish(int triggers) {
         hasNewRow |= m_tried.setSimulatedTime(scenario, seconds);
     if (hasNewRow)
         updateTried();
+    storeBaseline();
     emit outdated(triggers);
     emit changed();
 }
 
-/// A measured time is compared only with a measured one.
+void RunResults::storeBaseline() {
+    const RunStore& store = m_session.store();
+    if (!m_session.canStoreBaseline() || !store.run() || store.rounds().empty())
+        return;
+    const auto setup = m_tried.setupOfPhase(
+        store, store.phases().indexAt(store.rounds().back().begin), m_measurements);
+    const bool isStored = haveSameBaseline(*setup, m_storedSetup.get());
+    if (isStored && (m_storedSeconds || !setup->baseline))
+        return;
+    std::optional<double> seconds;
+    if (const std::optional<Baseline>& baseline = setup->baseline) {
+        const bool isMeasured = store.run()->kind == RunKind::Measured;
+        if (isMeasured || !simulationInput(baseline->scenario))
+            seconds = recordedSeconds(baseline->scenario, isMeasured);
+        for (const auto& [scenario, simulated] : m_answers.simulatedTimes())
+            if (!isMeasured && haveSameSettings(scenario, baseline->scenario))
+                seconds = simulated;
+    }
+    if (isStored && !seconds)
+        return;
+    m_storedSetup = setup;
+    m_storedSeconds = seconds;
+    m_session.storeBaseline([setup, seconds, isReduced = m_session.unreduced().has_value()] {
+        return baselineToStore(*setup, seconds, isReduced);
+    });
+}
+
+std::optional<double> RunResults::recordedSeconds(const Scenario& baseline, bool isMeasured) const {
+    const std::optional<StoredBaseline>& stored = m_session.storedBaseline();
+    if (stored && stored->seconds && showsRun() && haveSameSettings(stored->scenario, baseline))
+        return stored->seconds;
+    return m_tried.secondsOf(baseline, isMeasured, m_measurements);
+}
+
 std::optional<AnswerModel::Question> RunResults::question() const {
     const RunStore& store = m_session.store();
     const TriedRow* row = m_tried.displayed();
     if (!row && (store.empty() || !showsRun()))
         return AnswerModel::questionOf(m_tried.latestSetup());
     const std::size_t index = store.phaseOf(m_step);
-    const Phase& phase = row ? row->phase : store.phases()[index];
-    if (phase.isDisrupted())
-        return row ? std::optional(questionOfFault(*row, m_tried.phaseBefore(*row))) : std::nullopt;
+    PhaseResult own{row ? row->phase : store.phases()[index], row ? row->seconds : std::nullopt};
+    if (own.phase.isDisrupted()) {
+        if (!row)
+            return std::nullopt;
+        const TriedRow* before = m_tried.phaseBefore(*row);
+        return questionOfFault(own,
+            before ? std::optional(PhaseResult{before->phase, before->shownSeconds()})
+                   : std::nullopt);
+    }
+    own.isMeasured = row ? row->kind == RunKind::Measured : !hasStatedTimes(own.phase.scenario);
+    own.run = store.run() ? &*store.run() : nullptr;
+    if (const std::optional<Scenario>& illustrated = m_tried.illustrated()) {
+        own.phase.scenario = *illustrated;
+        own.illustration = &store.scenario();
+    }
+    if (row && !store.empty() && totals() && index < totals()->phases.size())
+        own.verdict = totals()->phases[index].verdict;
     const ComparedSetup& setup = *m_tried.shownSetup();
-    const std::optional<Scenario>& illustrated = m_tried.illustrated();
-    AnswerModel::Question asked{{illustrated.value_or(phase.scenario), setup.baseline, setup.note}};
-    if (row)
-        asked.facts.own = {row->seconds};
-    if (illustrated)
-        asked.facts.note += u' ' + smallerStepText(*illustrated, store.scenario());
-    else if (row && !store.empty() && totals() && index < totals()->phases.size())
-        asked.facts.verdict = totals()->phases[index].verdict;
-    if (const std::optional<RunRow>& run = store.run(); run && run->hasShapedLinks())
-        asked.facts.note += u' ' + shapedRunNote(*run);
-    const bool isMeasured = row ? row->kind == RunKind::Measured : !hasStatedTimes(phase.scenario);
-    if (!isMeasured)
-        asked.ownInput = simulationInput(asked.facts.scenario);
-    if (setup.baseline && !isMeasured)
-        asked.baselineInput = simulationInput(setup.baseline->scenario);
+    AnswerModel::Question asked = questionOfPhase(own, setup);
     if (setup.baseline && !asked.baselineInput)
-        asked.facts.other
-            = {m_tried.secondsOf(setup.baseline->scenario, isMeasured, m_measurements)};
+        asked.facts.other = {recordedSeconds(setup.baseline->scenario, own.isMeasured)};
     if (offersBaselines())
         asked.setup = setup;
     return asked;

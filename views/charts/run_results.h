@@ -25,7 +25,7 @@ class RunResults : public QObject {
     Q_OBJECT
 public:
     /// Both outlive it.
-    RunResults(const RunModel&, const Measurements&);
+    RunResults(RunModel&, const Measurements&);
 
     const Session& session() const { return m_session; }
     const Measurements& measurements() const { return m_measurements; }
@@ -40,6 +40,8 @@ public:
 
     /// Of the run on screen; without one, of the setup. What if shows it too.
     const SetupAnswer& answer() const { return m_answers.answer(); }
+    /// What answer() answers. Compare plays its pair.
+    std::optional<AnswerModel::Question> question() const;
     /// answer() if it is known and about this setup, and otherwise null.
     const SetupAnswer* answerFor(const ComparedSetup&) const;
     bool isAnswerPending() const { return m_answers.isPending(); }
@@ -84,10 +86,13 @@ private:
     /// Finds the displayed row and its answer, and tells of them.
     void refresh(int triggers);
     void publish(int triggers);
-    std::optional<AnswerModel::Question> question() const;
+    /// For a baseline that is not simulated: from the opened file, or else from an earlier run.
+    std::optional<double> recordedSeconds(const Scenario& baseline, bool isMeasured) const;
+    /// The file of a run that has ended here follows the headline of its last phase.
+    void storeBaseline();
 
     const RunModel& m_run;
-    const Session& m_session;
+    Session& m_session;
     const Measurements& m_measurements;
     TriedLog m_tried;
     AnswerModel m_answers;
@@ -98,6 +103,8 @@ private:
     std::shared_ptr<const ComparedSetup> m_curvesSetup; ///< of m_curves; null if they are outdated
     std::optional<Step> m_step;
     std::size_t m_epochs = 0, m_phases = 1; ///< at the last rows
+    std::shared_ptr<const ComparedSetup> m_storedSetup; ///< in the file of the run on screen
+    std::optional<double> m_storedSeconds;
 };
 
 } // namespace ringside

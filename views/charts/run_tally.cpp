@@ -73,24 +73,6 @@ void RunTally::addToPhase(const StateEvent& state) {
     m_phaseComputes[phase].add(state);
 }
 
-/// The time in which the surviving workers compute as many gradients as there were workers. It is
-/// 0 during any other fault, and until each survivor's pace is known.
-static double survivorStepSeconds(const Phase& phase, const std::vector<double>& periods) {
-    std::vector<double> living;
-    for (Rank worker = 0; worker < std::ssize(periods); ++worker)
-        if (std::ranges::count(phase.disruptions, Disruption{Disruption::Kind::Dead, worker}) == 0)
-            living.push_back(periods[std::size_t(worker)]);
-    if (living.empty() || living.size() + phase.disruptions.size() != periods.size()
-        || phase.scenario.architecture.onDeath != OnDeath::Continue
-        || std::ranges::min(living) <= 0)
-        return 0;
-    const double slowest = std::ranges::max(living);
-    double rate = 0;
-    for (const double period : living)
-        rate += 1 / (workersRunSameSteps(phase.scenario) ? slowest : period);
-    return double(periods.size()) / rate;
-}
-
 void RunTally::addPhases(RunTotals& totals) const {
     AttributedWaits all;
     for (std::size_t index = 0; index < m_analysis.phases().size(); ++index) {

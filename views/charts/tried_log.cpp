@@ -125,6 +125,11 @@ TriedLog::SetupPointer TriedLog::setupOf(
     return setup = std::make_shared<ComparedSetup>(ScenarioRequest::exactly(settings));
 }
 
+TriedLog::SetupPointer TriedLog::setupOfPhase(
+    const RunStore& store, std::size_t phase, const Measurements& measurements) {
+    return setupOf(describedPhase(store, phase), phase, measurements);
+}
+
 /// The listed row of this phase, or a new one without an id.
 TriedRow TriedLog::rowOf(const Phase& phase, std::size_t index, RunKind kind) const {
     for (const TriedRow& row : m_rows)
@@ -185,7 +190,7 @@ void TriedLog::display(
     const RunStore& store, std::optional<std::size_t> phase, const Measurements& measurements) {
     m_displayedPhase = phase;
     if (phase)
-        setupOf(describedPhase(store, *phase), *phase, measurements);
+        setupOfPhase(store, *phase, measurements);
     for (TriedRow& row : m_rows)
         row.isDisplayed = row.run == m_run && row.phaseIndex == phase;
 }

@@ -57,6 +57,9 @@ public:
     const ComparedSetup& latestSetup() const { return *m_choices.back(); }
     /// That of the displayed phase, or else the latest.
     const std::shared_ptr<const ComparedSetup>& shownSetup() const;
+    /// That of a phase of the run on screen.
+    std::shared_ptr<const ComparedSetup> setupOfPhase(
+        const RunStore&, std::size_t phase, const Measurements&);
     /// Takes over the current state of the run in `file`. A phase that has ended without a result
     /// gets no row, unless a fault is the reason.
     void update(const QString& file, const RunStore&, const RunTotals&, const Measurements&);

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/page/page_facts.h"
 
+#include "engine/answer/run_answer.h"
+#include "engine/answer/run_baseline.h"
 #include "engine/results/epoch_evaluation.h"
 #include "engine/scenario/code/script_trace.h"
 #include "engine/scenario/workload.h"
@@ -10,12 +12,11 @@
 #include "engine/words/catalog_words.h"
 #include "engine/words/change_words.h"
 #include "engine/words/number_text.h"
-#include "views/charts/run_tally.h"
 #include "views/charts/settings_caption.h"
 #include "views/portable/moment/stage_words.h"
+#include "views/portable/moment/stall.h"
 #include "views/portable/page/page_request.h"
 #include "views/portable/page/page_text.h"
-#include "views/session/status_sentence.h"
 
 #include <QDir>
 #include <QFileInfo>
@@ -143,24 +144,16 @@ QStringList nodeRow(const PageRun& run, const NodeAccount& node) {
     return cells;
 }
 
-RunTotals readTotals(const PageRun& run, const std::function<bool()>& keepGoing) {
-    RunReader reader(run.file);
-    RunTally tally(run.scenario(), reader.host(), keepGoing);
-    readBatches(reader, [&](const RunBatch& batch) {
-        if (keepGoing && !keepGoing())
-            throw PageStopped();
-        tally.add(batch);
-    });
-    return tally.totals();
-}
-
 } // namespace
 
-QString pageSentence(const PageRun& run, const std::function<bool()>& keepGoing) {
+QString pageSentence(const PageRun& run, SetupAnswer answer) {
+    const RunStore& store = run.store;
     if (run.unfinished)
-        return capital(QString::fromStdString(run.store.end()->text)) + u'.';
-    const RunTotals totals = readTotals(run, keepGoing);
-    return StatusSentence::ofRun(run.store, &totals);
+        return capital(QString::fromStdString(store.end()->text)) + u'.';
+    if (const std::optional<Stall> stall = stallOf(store))
+        return stallSentence(*stall, store);
+    answer.cause = (departures(store.changes(), store.crew()) << answer.cause).join(u' ');
+    return answerParagraph(answer);
 }
 
 QString pageSetup(const PageRun& run, const PageRequest& request) {
@@ -182,7 +175,7 @@ Scenario pageScenario(const PageRun& run) {
     repeatChanges(scenario, run.store.changes());
     const QFileInfo data(QDir::cleanPath(QString::fromStdString(scenario.data.path)));
     scenario.data.path = data.fileName().toStdString();
-    return scenario;
+    return withoutStaleNotes(scenario);
 }
 
 std::string pageFacts(const PageRun& run, std::size_t kept) {
@@ -192,7 +185,7 @@ std::string pageFacts(const PageRun& run, std::size_t kept) {
         + factRow(PageText::tr("Seed"), std::to_string(run.scenario().seed))
         + factRow(PageText::tr("Steps included"), escaped(roundsText(run, kept)))
         + factRow(PageText::tr("Changes during the run"), changesMarkup(run))
-        + factRow(PageText::tr("Notes"), escaped(notesText(run.scenario())));
+        + factRow(PageText::tr("Notes"), escaped(notesText(pageScenario(run))));
 }
 
 std::string pageTables(const PageRun& run) {

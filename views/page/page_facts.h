@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/answer/setup_answer.h"
 #include "views/portable/page/page_request.h"
 #include "views/portable/page/page_run.h"
 
@@ -13,10 +14,8 @@ namespace ringside {
 QString pageSetup(const PageRun&, const PageRequest&);
 /// "measured", "emulated" or "simulated", as in the window's status line.
 QString pageKind(const PageRun&);
-/// What matters about the run: the window's status sentence, but for kinds that wait for nobody,
-/// where it would name panels that a page lacks. Reads the run file again; throws
-/// PageStopped when `keepGoing` returns false.
-QString pageSentence(const PageRun&, const std::function<bool()>& keepGoing = {});
+/// The run's answer, with who has died. A stall or an error in Python code replaces it.
+QString pageSentence(const PageRun&, SetupAnswer);
 /// The scenario as others may have it: what was changed by hand becomes part of the plan, and files
 /// are named without the folders of the author's computer.
 Scenario pageScenario(const PageRun&);

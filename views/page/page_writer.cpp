@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/page/page_writer.h"
 
+#include "engine/answer/run_answer.h"
 #include "engine/base/export_file.h"
+#include "engine/compare/compared_run.h"
 #include "engine/scenario/code/python_code.h"
 #include "engine/scenario/schema/scenario_json.h"
 #include "engine/words/catalog_words.h"
@@ -98,13 +100,32 @@ void addRuns(PageValues& values, const PagePhrases& phrases, const PageRequest& 
             [&](double done) { return request.goesOn((double(i) + done) / count); });
         content.add(one.json, i);
         addRun(values, runs[i], one.rounds, request);
-        const QString sentence
-            = pageSentence(runs[i], [&] { return request.goesOn(double(i + 1) / count); });
-        values["sentence"] += "<p>"
-            + (runs.size() == 1 ? "" : "<b>" + escaped(nameOf(runs[i])) + ":</b> ")
-            + escaped(sentence) + "</p>";
     }
     values["data"] = packedText(content.json());
+}
+
+/// Of several runs, the first is the baseline of the others.
+void addAnswers(PageValues& values, const PageRequest& request, const std::vector<PageRun>& runs) {
+    const auto requireGoing = [&request] {
+        if (!request.goesOn(1))
+            throw PageStopped();
+    };
+    const auto estimate = [&, direct = directAnswerEstimator()](const ModelInput& input) {
+        requireGoing();
+        return direct(input);
+    };
+    std::optional<ComparedRun> first;
+    for (const PageRun& run : runs) {
+        ComparedRun results = readComparedRun(run.file, requireGoing);
+        if (runs.size() > 1)
+            results.baseline.reset();
+        const SetupAnswer answer = runAnswer(results, first ? &*first : nullptr, estimate);
+        values["sentence"] += "<p>"
+            + (runs.size() == 1 ? "" : "<b>" + escaped(nameOf(run)) + ":</b> ")
+            + escaped(pageSentence(run, answer)) + "</p>";
+        if (!first)
+            first = std::move(results);
+    }
 }
 
 void addFrame(PageValues& values, const PageRequest& request, const std::vector<PageRun>& runs) {
@@ -129,6 +150,7 @@ std::string pageText(const PageRequest& request) {
         form.hues.push_back(run.scenario().architecture.kind);
     PageValues values;
     addRuns(values, phrases, request, runs);
+    addAnswers(values, request, runs);
     addFrame(values, request, runs);
     return finishedPage(form, phrases, std::move(values));
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/compare/compared_run.h"
 #include "engine/explain/residuals.h"
 #include "views/charts/chart_catalog.h"
 #include "views/portable/moment/run_store.h"
@@ -32,6 +33,7 @@ private:
         std::string file;
         QString name; ///< as in the charts of all runs
         RunStore store;
+        ComparedRun results;
         std::optional<RunTally> tally;
         std::optional<Residuals> gap; ///< with a calibration
         QString folder; ///< of its own figures and data within the report; empty = the report's
@@ -46,6 +48,7 @@ private:
     void readRuns();
     void readRun(Run& run) const;
     void writePages();
+    void addAnswers(ReportPage& page) const;
     void addIntroduction(ReportPage& page) const;
     void addRunTable(ReportPage& page) const;
     void addRunPage(const Run& run);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/report/report_writer.h"
 
+#include "engine/answer/run_answer.h"
 #include "engine/base/error.h"
 #include "engine/base/export_file.h"
 #include "engine/base/input_guard.h"
@@ -23,6 +24,7 @@
 
 #include <algorithm>
 #include <cmath>
+#include <ranges>
 
 namespace ringside {
 
@@ -74,6 +76,7 @@ void ReportFolder::readRun(Run& run) const {
         run.store.append(batch);
         run.tally->add(batch);
     });
+    run.results = readComparedRun(run.file, [this] { requireGoing(); });
 }
 
 void ReportFolder::readRuns() {
@@ -134,8 +137,7 @@ void ReportFolder::addRunTable(ReportPage& page) const {
         QStringLiteral("seconds per epoch"), QStringLiteral("test accuracy"),
         QStringLiteral("weights"));
     for (const auto& run : m_runs) {
-        requireGoing();
-        const ComparedRun compared = readComparedRun(run->file);
+        const ComparedRun& compared = run->results;
         const RunResult& result = compared.result;
         const RunMetrics metrics = compared.metrics();
         const QString phase = compared.phase()
@@ -162,6 +164,19 @@ void ReportFolder::addRunTable(ReportPage& page) const {
     }
     page.heading(QStringLiteral("Runs"));
     page.table(rows);
+}
+
+/// Of several runs, the first is the baseline of the others. Each one's own page has its stored
+/// pair.
+void ReportFolder::addAnswers(ReportPage& page) const {
+    const Run& first = *m_runs.front();
+    if (single())
+        return page.paragraph(answerParagraph(runAnswer(first.results)));
+    for (const auto& run : m_runs | std::views::drop(1)) {
+        requireGoing();
+        page.paragraph(run->name + QStringLiteral(": ")
+            + answerParagraph(runAnswer(run->results, &first.results)));
+    }
 }
 
 void ReportFolder::addIntroduction(ReportPage& page) const {
@@ -210,6 +225,7 @@ void ReportFolder::addCommands(ReportPage& page) const {
 /// Among several runs each has a page of its own, beside its figures and data.
 void ReportFolder::addRunPage(const Run& run) {
     ReportPage page(run.name, m_redactor);
+    page.paragraph(answerParagraph(runAnswer(run.results)));
     page.paragraph(run.fileName());
     addCharts(page, run, charts().subspan(1)); // the first one shows all runs
     addGap(page, run);
@@ -223,6 +239,7 @@ void ReportFolder::writePages() {
     ReportPage page(QStringLiteral("Report: %1")
                         .arg(name.empty() ? QStringLiteral("a run") : QString::fromStdString(name)),
         m_redactor);
+    addAnswers(page);
     addIntroduction(page);
     if (!single())
         addRunTable(page);

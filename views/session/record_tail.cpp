@@ -134,7 +134,8 @@ bool RecordTail::openReader() {
     if (!m_finishing && !QFile::exists(m_path + QStringLiteral("-wal")))
         return false;
     m_reader.emplace(m_path.toStdString());
-    m_head = std::make_shared<const RecordHead>(RecordHead{m_reader->scenario(), m_reader->host()});
+    m_head = std::make_shared<const RecordHead>(RecordHead{m_reader->scenario(), m_reader->host(),
+        m_opened ? readBaseline(m_path.toStdString()) : std::nullopt});
     emit opened(m_generation, m_head);
     return true;
 }

@@ -4,6 +4,7 @@
 #include "engine/record/overview_reader.h"
 #include "engine/record/record.h"
 #include "engine/record/round_reader.h"
+#include "engine/record/stored_baseline.h"
 #include "views/portable/moment/round_slice.h"
 
 #include <QObject>
@@ -21,6 +22,7 @@ namespace ringside {
 struct RecordHead {
     Scenario scenario;
     HostRow host;
+    std::optional<StoredBaseline> baseline; ///< only of a file that is opened
 };
 using RecordHeadPointer = std::shared_ptr<const RecordHead>;
 using RunBatchPointer = std::shared_ptr<const RunBatch>;

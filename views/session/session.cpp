@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/session/session.h"
 
+#include "engine/answer/run_baseline.h"
 #include "engine/scenario/code/script_trace.h"
 #include "engine/words/change_words.h"
 #include "views/portable/moment/python_presenter.h"
@@ -57,7 +58,8 @@ Session::~Session() {
 }
 
 bool Session::endReading() {
-    m_tailThread->quit();
+    if (!std::exchange(m_endsReading, true)) // after a baseline that is still to be written
+        QMetaObject::invokeMethod(m_tail, [thread = m_tailThread] { thread->quit(); });
     return m_tailThread->wait(readingPatienceMs);
 }
 
@@ -76,12 +78,15 @@ void Session::connectTail() {
     hear(&RecordTail::failed, &Session::takeFailure);
 }
 
-/// Another run is on screen.
-void Session::replaceRun(const Scenario& scenario) {
-    m_scenario = scenario;
+/// Another run is on screen. A reduced simulation brings back the scenario that it stood for.
+void Session::replaceRun(const RecordHead& head) {
+    m_storedBaseline = head.baseline;
     m_liveScenario.reset();
     m_unreduced.reset();
-    m_store.begin(m_scenario);
+    if (head.baseline && head.baseline->isReduced && restoredSetup(*head.baseline, head.scenario))
+        m_unreduced = head.baseline->setup;
+    m_scenario = m_unreduced.value_or(head.scenario);
+    m_store.begin(head.scenario);
     emit scenarioChanged();
     emit runReplaced();
 }
@@ -91,11 +96,11 @@ void Session::takeHead(const RecordHeadPointer& head) {
         m_recordPath = m_openingPath;
         m_reason.clear();
         m_failed = false;
-        replaceRun(head->scenario);
+        replaceRun(*head);
         emit fileOpened(m_openingPath);
         startIfWanted();
     } else if (m_forking && head->scenario != m_scenario) { // its steps are counted
-        replaceRun(head->scenario);
+        replaceRun(*head);
     }
     m_store.setHead(head->scenario, head->host);
 }
@@ -169,6 +174,23 @@ bool Session::showsScenario() const {
     shown.name = m_scenario.name; // words about a set-up are none of it
     shown.notes = m_scenario.notes;
     return shown == m_scenario;
+}
+
+bool Session::canStoreBaseline() const {
+    return m_state == SessionState::Idle && m_startedHere && m_store.end()
+        && !m_recordPath.isEmpty();
+}
+
+void Session::storeBaseline(std::function<std::optional<StoredBaseline>()> make) {
+    if (!canStoreBaseline() || m_endsReading)
+        return;
+    QMetaObject::invokeMethod(m_tail, [path = m_recordPath.toStdString(), make = std::move(make)] {
+        try {
+            writeBaseline(path, make());
+        } catch (const Error&) {
+            return; // the user may have moved or deleted the file
+        }
+    });
 }
 
 bool Session::endedByItself() const {
@@ -294,6 +316,7 @@ void Session::open(const QString& path) {
     }
     emit runLeaves();
     m_openingPath = QFileInfo(path).absoluteFilePath(); // it is remembered for starts elsewhere
+    emit aboutToOpen(m_openingPath);
     m_lostRecord.clear();
     m_opening = m_awaitsScenario = true;
     m_startWanted = m_startedHere = false;

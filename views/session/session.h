@@ -11,6 +11,7 @@
 #include <QThread>
 #include <QTimer>
 
+#include <functional>
 #include <limits>
 
 class QJsonValue;
@@ -69,6 +70,14 @@ public:
     bool showsScenario() const;
     /// The scenario that was asked for, if the run on screen is a reduced simulation of it.
     const std::optional<Scenario>& unreduced() const { return m_unreduced; }
+    /// What the file of the run on screen had when it was opened.
+    const std::optional<StoredBaseline>& storedBaseline() const { return m_storedBaseline; }
+    /// Whether the run on screen was started here and has a complete file. Others are never
+    /// written.
+    bool canStoreBaseline() const;
+    /// Writes what `make` returns into that file. Both happen on the thread that reads files, so
+    /// before another is opened.
+    void storeBaseline(std::function<std::optional<StoredBaseline>()> make);
     /// Whether the run on screen was started here and is over, without having been stopped.
     bool endedByItself() const;
     /// Whether more rows of the run on screen may arrive.
@@ -147,6 +156,8 @@ signals:
     void recordLost(const QString& sentence);
     /// A run that was started here has ended by itself and is complete in the store.
     void runFinished();
+    /// The scenario is about to be replaced by that of a file, or with an empty `path` by a fork's.
+    void aboutToOpen(const QString& path);
     /// A file has been opened (for the list of recent files).
     void fileOpened(const QString& path);
     /// All rows of an opened run file are in the store.
@@ -177,7 +188,7 @@ private:
     void takeEnd();
     void takeScenario(const ScenarioPointer& scenario);
     void takeFailure(const QString& sentence);
-    void replaceRun(const Scenario& scenario);
+    void replaceRun(const RecordHead& head);
     void begin(const QStringList& forkArguments);
     void launch(int generation, const Prepared& prepared);
     void takeLine(const QJsonObject& line);
@@ -205,6 +216,7 @@ private:
     Scenario m_scenario;
     std::optional<Scenario> m_liveScenario; ///< of the run on screen, after its live changes
     std::optional<Scenario> m_unreduced;
+    std::optional<StoredBaseline> m_storedBaseline;
     std::optional<PythonCode> m_allowedCode;
     RunStore m_store;
     QString m_reason;
@@ -235,6 +247,7 @@ private:
     QTimer m_drainTimer;
     QThread* m_tailThread; ///< without a parent: it may have to outlive this object
     RecordTail* m_tail;
+    bool m_endsReading = false;
 };
 
 } // namespace ringside

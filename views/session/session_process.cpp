@@ -2,6 +2,7 @@
 // The part of the session that starts the coordinator, listens to it and ends it.
 #include "views/session/session.h"
 
+#include "engine/answer/run_baseline.h"
 #include "engine/base/export_file.h"
 #include "engine/results/code_hash.h"
 #include "engine/scenario/code/script_trace.h"
@@ -38,6 +39,7 @@ void Session::start() {
 void Session::fork(const QStringList& arguments, const Scenario& scenario) {
     if (m_state != SessionState::Idle)
         return;
+    emit aboutToOpen({});
     setScenario(scenario);
     begin(arguments);
 }
@@ -54,6 +56,7 @@ void Session::begin(const QStringList& forkArguments) {
     m_opening = m_awaitsScenario = m_stopAsked = m_failed = m_startWanted = false;
     m_startedHere = true;
     m_liveScenario.reset();
+    m_storedBaseline.reset();
     m_unreduced = run.reduction.isEmpty() ? std::nullopt : std::optional(m_scenario);
     m_reason.clear();
     m_watch.begin(run.scenario.cluster.workers);

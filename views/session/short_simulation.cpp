@@ -162,15 +162,4 @@ ShortSimulation shortSimulation(const Scenario& asked, const std::vector<Archite
     return {reduced, text};
 }
 
-QString smallerStepText(const Scenario& asked, const Scenario& reduced) {
-    if (asked.cluster.workers != reduced.cluster.workers)
-        return ShortSimulationText::tr("The picture shows a smaller cluster, of %1.")
-            .arg(workersText(reduced.cluster.workers));
-    if (asked.data != reduced.data)
-        return ShortSimulationText::tr("The picture shows simulated steps.");
-    return asked.architecture == reduced.architecture
-        ? QString()
-        : ShortSimulationText::tr("The picture has fewer buckets.");
-}
-
 } // namespace ringside

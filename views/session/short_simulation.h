@@ -29,7 +29,4 @@ struct ShortSimulation {
 ShortSimulation shortSimulation(
     const Scenario& asked, const std::vector<ArchitectureKind>& kinds = {});
 
-/// "The picture shows a smaller cluster, of 128 workers." Empty if a step of both is the same.
-QString smallerStepText(const Scenario& asked, const Scenario& reduced);
-
 } // namespace ringside

@@ -25,14 +25,9 @@ QString StatusSentence::beforeRun(const Scenario& scenario) {
         .arg(architectureName(scenario), workersText(scenario.cluster.workers));
 }
 
-QString StatusSentence::ofRun(
-    const RunStore& store, const RunTotals* totals, std::optional<Step> step) {
-    return compose(store, totals, step, true);
-}
-
 QString StatusSentence::onScreen(const RunStore& store, const RunTotals* totals,
     std::optional<Step> step, const std::optional<QString>& cause) {
-    const QString text = compose(store, totals, step, false, cause);
+    const QString text = compose(store, totals, step, cause);
     const Scenario &shown = store.phases()[store.phaseOf(step)].scenario,
                    &latest = store.phases().last().scenario;
     const QStringList earlier = shown == latest
@@ -46,7 +41,7 @@ QString StatusSentence::onScreen(const RunStore& store, const RunTotals* totals,
 }
 
 QString StatusSentence::compose(const RunStore& store, const RunTotals* totals,
-    std::optional<Step> step, bool withHistory, const std::optional<QString>& cause) {
+    std::optional<Step> step, const std::optional<QString>& cause) {
     // An earlier step of a run that has ended keeps its verdict.
     const bool isEarlier
         = store.end() && step && !store.rounds().empty() && *step < store.rounds().back().step;
@@ -62,16 +57,14 @@ QString StatusSentence::compose(const RunStore& store, const RunTotals* totals,
         sentences << tr("Waiting for the first step.");
     else if (!totals || phase >= totals->phases.size() || totals->elapsed <= Time{})
         sentences << tr("Adding up the wait times.");
-    else if (!withHistory && store.phases()[phase].isDisrupted()
+    else if (store.phases()[phase].isDisrupted()
         && (!isEager(store.scenario().architecture.kind) || hasSampleEpochs(store.scenario()))
         && totals->phases[phase].stepSeconds > 0)
         sentences << tr("The time is for as many samples as before.");
     else {
         RunVerdict verdict = totals->phases[phase].verdict;
-        if (!withHistory) {
-            verdict.since.reset();
-            verdict.earlier.reset();
-        }
+        verdict.since.reset(); // *Tried* shows the phase's place in the run
+        verdict.earlier.reset();
         sentences << verdictWords(verdict);
     }
     return sentences.join(u' ').trimmed();

@@ -13,20 +13,16 @@ namespace ringside {
 class StatusSentence {
     Q_DECLARE_TR_FUNCTIONS(StatusSentence)
 public:
-    /// Who has died, and the verdict on the phase of `step`, by default the last phase. `totals` is
-    /// null until they are known.
-    static QString ofRun(
-        const RunStore& store, const RunTotals* totals, std::optional<Step> step = {});
-    /// The same without the phase's place in the run, which *Tried* shows. The `cause` of a
-    /// headline replaces the verdict.
+    /// Who has died, and the verdict on the phase of the step, by default the last phase. The
+    /// totals are null until they are known. The `cause` of a headline replaces the verdict.
     static QString onScreen(const RunStore&, const RunTotals*, std::optional<Step>,
         const std::optional<QString>& cause);
     /// The set-up in words, before a run: what Run will do, or what it lacks.
     static QString beforeRun(const Scenario& scenario);
 
 private:
-    static QString compose(const RunStore&, const RunTotals*, std::optional<Step>, bool withHistory,
-        const std::optional<QString>& cause = {});
+    static QString compose(const RunStore&, const RunTotals*, std::optional<Step>,
+        const std::optional<QString>& cause);
 };
 
 } // namespace ringside

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/window/setup_edits.h"
 
+#include "engine/answer/run_baseline.h"
 #include "engine/scenario/code/script_trace.h"
 #include "engine/scenario/equivalence.h"
 #include "engine/scenario/schema/scenario_json.h"
@@ -92,13 +93,15 @@ public:
         , m_before(before)
         , m_after(after)
         , m_apply(std::move(apply))
-        , m_gesture(gesture) { }
+        , m_gesture(gesture)
+        , m_hasOwnText(!text.isEmpty()) { }
     void undo() override { m_apply(m_before); }
     void redo() override { m_apply(m_after); }
     int id() const override { return m_gesture; }
     bool mergeWith(const QUndoCommand* newer) override {
         m_after = static_cast<const RequestEdit&>(*newer).m_after;
-        setText(editText(m_before.request, m_after.request));
+        if (!m_hasOwnText)
+            setText(editText(m_before.request, m_after.request));
         setObsolete(m_after == m_before);
         return true;
     }
@@ -107,6 +110,7 @@ private:
     ComparedSetup m_before, m_after;
     std::function<void(const ComparedSetup&)> m_apply;
     int m_gesture;
+    bool m_hasOwnText;
 };
 
 } // namespace
@@ -123,23 +127,47 @@ SetupEdits::SetupEdits(Session& session, WindowSettings& settings)
     m_keep.setInterval(keepAfterMs);
     connect(&m_keep, &QTimer::timeout, this, &SetupEdits::keep);
     connect(&session, &Session::scenarioChanged, this, &SetupEdits::onScenarioChanged);
-    // An opened file may have the settings that were chosen last.
-    connect(&session, &Session::fileOpened, this, [this] { setBaseline({}); });
+    connect(&session, &Session::aboutToOpen, this, [this](const QString& path) {
+        m_openingGesture = ++m_gestures;
+        m_openingText = path.isEmpty() ? tr("Fork a run") : tr("Open a file");
+    });
+    connect(&session, &Session::fileOpened, this, &SetupEdits::onFileOpened);
     connect(&session, &Session::fileRead, this, &SetupEdits::adoptLiveChanges);
 }
 
 /// A scenario that does not come from here is that of a file or a fork.
 void SetupEdits::onScenarioChanged() {
     m_keep.start();
-    const Scenario& scenario = m_session.scenario();
-    if (scenario == m_adapted)
-        return;
-    const ComparedSetup opened{request().followedBy(ScenarioRequest::exactly(scenario))};
-    const bool unsaved = !m_undo.isClean();
-    m_undo.clear(); // another file: nothing before it is an edit of it
-    if (!unsaved)
-        return apply(opened);
-    push(opened, Source::OtherScenario, tr("Open a file")); // Undo restores the replaced settings
+    if (const Scenario& scenario = m_session.scenario(); scenario != m_adapted)
+        pushOpened(ComparedSetup(request().followedBy(ScenarioRequest::exactly(scenario))));
+}
+
+/// The file may have the settings that were chosen last, but it has its own baseline or none.
+void SetupEdits::onFileOpened(const QString& path) {
+    commit();
+    pushOpened(
+        path == m_session.recordPath() ? withStoredBaseline(request()) : ComparedSetup(request()));
+}
+
+ComparedSetup SetupEdits::withStoredBaseline(const ScenarioRequest& plain) const {
+    const Scenario settings = plain.interactive();
+    const std::optional<StoredBaseline>& stored = m_session.storedBaseline();
+    const std::optional<ComparedSetup> restored
+        = stored ? restoredSetup(*stored, settings) : std::nullopt;
+    if (!restored)
+        return ComparedSetup(plain);
+    // The stored choices are resumed if they give the run's settings, which then stay on screen.
+    const ScenarioRequest& asked = restored->request;
+    const ScenarioRequest resumed = asked.withEdit(asked.interactive(), settings);
+    return ComparedSetup(changedPaths(resumed.interactive(), settings).empty()
+            ? request().followedBy(resumed)
+            : plain,
+        restored->choice);
+}
+
+void SetupEdits::pushOpened(const ComparedSetup& setup) {
+    m_undo.resetClean(); // a clean step does not merge
+    push(setup, Source::OtherScenario, m_openingText, m_openingGesture);
     m_undo.setClean();
 }
 
@@ -151,11 +179,10 @@ void SetupEdits::adoptLiveChanges() {
     const Scenario last = finalSettings(store);
     if (last == store.scenario() || !validate(last).empty())
         return;
-    const ScenarioRequest request = m_setup.request.withEdit(store.scenario(), last);
-    m_adapted = namedAdaptation(request);
+    const ComparedSetup setup = withStoredBaseline(request().withEdit(store.scenario(), last));
+    m_adapted = namedAdaptation(setup.request);
     m_session.changeLive(m_adapted);
-    push(ComparedSetup(request), Source::OtherScenario);
-    m_undo.setClean();
+    pushOpened(setup);
 }
 
 bool SetupEdits::appliesLive(const Scenario& scenario) const {

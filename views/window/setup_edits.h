@@ -105,6 +105,11 @@ private:
     void apply(const ComparedSetup& setup, Source source = Source::OtherScenario);
     void updateSession(Source source);
     void endDrag();
+    /// `plain`, or the pair that the file of the run on screen keeps for its settings.
+    ComparedSetup withStoredBaseline(const ScenarioRequest& plain) const;
+    /// What one file brings in several stages is one step of Undo.
+    void pushOpened(const ComparedSetup& setup);
+    void onFileOpened(const QString& path);
     void adoptLiveChanges();
     void onScenarioChanged();
 
@@ -114,6 +119,8 @@ private:
     Scenario m_adapted;
     std::optional<Gesture> m_gesture;
     int m_gestures = 0;
+    int m_openingGesture = -1; ///< of the latest file or fork
+    QString m_openingText;
     std::optional<ScenarioRequest> m_dragged; ///< needs a new run, which waits for the release
     QTimer m_rest; ///< runs while the session lacks a slider's latest move
     bool m_isSliding = false, m_isExploring = false;

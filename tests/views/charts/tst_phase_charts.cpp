@@ -2,6 +2,7 @@
 // After any changes, the charts and the verdict are those of a fresh run of the final settings.
 #include "engine/scenario/architectures.h"
 #include "engine/scenario/schema/scenario_json.h"
+#include "engine/words/verdict_words.h"
 #include "tests/support/numbers.h"
 #include "tests/support/tier.h"
 #include "tests/views/session/recorded_run.h"
@@ -173,9 +174,9 @@ private slots:
             0.01);
         QVERIFY(run.chart(ChartKind::Waiting).bars.stragglers.contains(2));
         QVERIFY(run.chart(ChartKind::Waiting, 10).bars.stragglers.isEmpty());
-        QVERIFY(StatusSentence::ofRun(run.store, &run.totals)
+        QVERIFY(StatusSentence::onScreen(run.store, &run.totals, {}, {})
                     .endsWith("The straggler costs 2.99 s of 4.34 s per epoch."));
-        QVERIFY(StatusSentence::ofRun(run.store, &run.totals, 10)
+        QVERIFY(verdictWords(run.totals.phases.front().verdict)
                     .startsWith("Before the first change: Communication costs"));
         const QList<QPointF> steps = run.chart(ChartKind::EpochHistory).series.front().points;
         QCOMPARE(steps.size(), 4);
@@ -189,7 +190,7 @@ private slots:
         QCOMPARE(epochReadout(run.lastPhase(), run.measurements),
             "No prediction: a node or link has failed.");
         QVERIFY(!run.lastPhase().epochSeconds());
-        QVERIFY(StatusSentence::ofRun(run.store, &run.totals)
+        QVERIFY(StatusSentence::onScreen(run.store, &run.totals, {}, {})
                     .startsWith("The run ended while stalled: W2 is frozen."));
     }
 

@@ -1,11 +1,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The animation, the timeline, the matrix, videos and web pages describe a run alike.
+#include "engine/answer/run_answer.h"
 #include "engine/catalog/catalog.h"
+#include "engine/compare/compared_run.h"
 #include "engine/prediction/variant_estimates.h"
 #include "engine/results/result.h"
 #include "engine/scenario/schema/settings.h"
 #include "engine/words/catalog_words.h"
 #include "engine/words/number_text.h"
+#include "engine/words/verdict_words.h"
 #include "tests/support/adapted.h"
 #include "tests/views/session/recorded_run.h"
 #include "views/charts/panel_figures.h"
@@ -241,12 +244,13 @@ private slots:
         QVERIFY(std::ranges::none_of(run.stage.frame().nodes, &NodeFrame::culprit));
     }
 
-    void pageStatesTheVerdict() {
+    void pageStatesTheAnswer() {
         const ShownRun run(cluster(ArchitectureKind::EagerMajority));
         const PageRun page = run.page();
-        QCOMPARE(pageSentence(page).toStdString(),
-            verdictText(
-                resultFromRecord(page.file, stepEstimator()).verdict.value_or(RunVerdict())));
+        const ComparedRun read = readComparedRun(page.file);
+        QCOMPARE(pageSentence(page, runAnswer(read)),
+            durationText(read.metrics().wholeEpochSeconds) + " per epoch. "
+                + verdictWords(read.result.verdict.value_or(RunVerdict())));
     }
 
     void epochsMayDifferInLength() {

@@ -70,7 +70,7 @@ private slots:
         QCOMPARE(slice.states.size(), std::size_t(4));
         QVERIFY(slice.states[0].front().at <= slice.round.begin);
         const RunTotals totals = tally.totals();
-        const QString sentence = StatusSentence::ofRun(store, &totals);
+        const QString sentence = StatusSentence::onScreen(store, &totals, {}, {});
         QVERIFY2(sentence.contains(" per epoch."), qPrintable(sentence));
         const auto measured = [&store](const std::vector<ChangeEvent>& changes) {
             return measurementOf(store.scenario(), store.run(), store.end(), store.epochs(),

@@ -28,7 +28,7 @@ QString sentenceAfter(Scenario scenario) {
     RunReader reader(file.toStdString());
     readBatches(reader, [&](const RunBatch& batch) { tally.add(batch); });
     const RunTotals totals = tally.totals();
-    return StatusSentence::ofRun(store, &totals);
+    return StatusSentence::onScreen(store, &totals, {}, {});
 }
 
 } // namespace
@@ -39,7 +39,7 @@ private slots:
     void sentencesSayWhatMatters() {
         RunStore store;
         store.begin(firstRun());
-        QCOMPARE(StatusSentence::ofRun(store, nullptr), "Waiting for the first step.");
+        QCOMPARE(StatusSentence::onScreen(store, nullptr, {}, {}), "Waiting for the first step.");
         QCOMPARE(sentenceAfter(firstRun()), "Communication costs 348 ms of 1.35 s per epoch.");
     }
 
