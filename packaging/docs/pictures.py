@@ -257,7 +257,8 @@ def side_by_side(space: Workspace, path: Path) -> None:
         gui.wait_for("per epoch")
         gui.do("action", "Side by side")
         gui.do("choose", "Stragglers", "one straggler × 4")
-        gui.do("click", "Start")
+        gui.do("choose", "Architecture", "Eager, solo")
+        gui.wait_for("as fast as Ring")
         gui.wait_for("whole run")
         gui.ask("click", "Pause")
         gui.do("slide", "Cluster time", 0.05)
@@ -268,6 +269,7 @@ def seeds(space: Workspace, path: Path) -> None:
     with space.gui() as gui:
         gui.do("action", "Side by side")
         gui.do("choose", "Stragglers", "one straggler × 4")
+        gui.do("choose", "Architecture", "Eager, solo")
         gui.do("action", "Simulated, with real gradients")
         gui.do("choose", "Seeds", "5")
         gui.do("click", "Start")

@@ -4,8 +4,6 @@
 #include "engine/base/error.h"
 #include "engine/scenario/cluster/stragglers.h"
 #include "engine/scenario/code/python_code.h"
-#include "engine/scenario/code/script_trace.h"
-#include "engine/scenario/presets/cluster_links.h"
 #include "engine/scenario/worker_limit.h"
 #include "engine/scenario/workload.h"
 #include "engine/setup/choices.h"
@@ -43,36 +41,12 @@ QFrame* framed(QWidget* content) {
     return panel;
 }
 
-/// A script on its own network, and on one with a tenth of the bandwidth.
-ReadyMadePair scriptPair(const Scenario& scenario) {
-    Scenario slower = scenario;
-    const LinkSpeed link = networkSpeed(scenario.cluster);
-    setNetworkSpeed(slower.cluster, {std::max(1e3, link.bandwidthBitsPerS / 10), link.latencyS});
-    return {.variants = {{}, Variant().withEdit(scenario, slower)},
-        .charts = {{{ChartKind::Waiting}, {ChartKind::StepTimes}}}};
-}
-
 std::vector<Variant> fixedVariants(const std::vector<Scenario>& scenarios) {
     std::vector<Variant> variants;
     variants.reserve(scenarios.size());
     for (const Scenario& scenario : scenarios)
         variants.push_back({.origin = scenario});
     return variants;
-}
-
-/// The first variant takes a newly chosen architecture, unless the variants have it already.
-void followArchitecture(Comparison::Settings& settings, ArchitectureKind kind) {
-    std::vector<Variant>& variants = settings.variants;
-    const auto isFixed = [kind](const Variant& variant) {
-        return variant.origin || variant.architecture.value_or(kind) == kind;
-    };
-    if (std::ranges::any_of(variants, isFixed))
-        return;
-    const bool sameKind
-        = std::ranges::count(variants, variants.front().architecture, &Variant::architecture)
-        == std::ssize(variants);
-    variants = sameKind ? std::vector<Variant>{{kind}, {variants.front().architecture}} : variants;
-    variants.front() = {kind};
 }
 
 } // namespace
@@ -105,26 +79,32 @@ ComparePage::ComparePage(
 
     m_refresh.setSingleShot(true);
     m_refresh.setInterval(100);
-    connect(&m_refresh, &QTimer::timeout, this, &ComparePage::refresh);
+    connect(&m_refresh, &QTimer::timeout, this, [this] {
+        previewPair();
+        refresh();
+    });
     const auto schedule = [this] {
         if (!m_refresh.isActive())
             m_refresh.start();
     };
     connect(&m_comparison, &Comparison::changed, this, schedule);
     connect(&BackgroundEstimates::instance(), &BackgroundEstimates::changed, this, schedule);
-    connect(&m_answers, &AnswerModel::changed, this, &ComparePage::showAnswer);
-    connect(m_headline, &Headline::priceClicked, this,
-        [this] { m_priceChart->toggle(m_answers.answer()); });
     connect(&m_sweep, &SweepRunner::stateChanged, this, &ComparePage::refresh);
     connect(m_variants, &VariantBar::edited, this, [this](const std::vector<Variant>& variants) {
-        change([&](Comparison::Settings& settings) { settings.variants = variants; });
+        change([&](Comparison::Settings& settings) {
+            if (m_follower.isFollowing())
+                m_addedTo = m_current;
+            m_follower.setFollowing(false);
+            settings.variants = variants;
+        });
     });
     connect(m_variants, &VariantBar::failed, this, [this](const QString& error) {
         m_message = error;
         refresh();
     });
     connectToolbar();
-    showPair(readyMadePairs({}).front());
+    connectHeadline();
+    showHeadlinePair();
 }
 
 ComparePage::~ComparePage() {
@@ -135,6 +115,7 @@ void ComparePage::connectToolbar() {
     using Settings = Comparison::Settings;
     connect(m_toolbar, &CompareToolbar::startClicked, this, &ComparePage::toggleRunning);
     connect(m_toolbar, &CompareToolbar::pairChosen, this, &ComparePage::showPair);
+    connect(m_toolbar, &CompareToolbar::headlinePairWanted, this, &ComparePage::showHeadlinePair);
     connect(m_toolbar, &CompareToolbar::savedRunsWanted, this, [this] { showSavedRuns(); });
     connect(m_toolbar, &CompareToolbar::sweepChosen, this, &ComparePage::openSweep);
     connect(m_toolbar, &CompareToolbar::gridWanted, this, [this](const QString& name) {
@@ -157,6 +138,17 @@ void ComparePage::connectToolbar() {
         m_toolbar, &CompareToolbar::targetAccuracyChosen, this, &ComparePage::targetAccuracyChosen);
 }
 
+void ComparePage::connectHeadline() {
+    connect(&m_answers, &AnswerModel::changed, this, &ComparePage::showAnswer);
+    connect(m_headline, &Headline::priceClicked, this,
+        [this] { m_priceChart->toggle(m_answers.answer()); });
+    connect(m_headline, &Headline::offerAccepted, this, &ComparePage::offerAccepted);
+    connect(m_headline->baselines(), &BaselineButton::chosen, this, &ComparePage::baselineChosen);
+    m_headline->baselines()->setEntries([this] {
+        return m_answered ? baselineEntries(*m_answered) : std::vector<BaselineEntry>();
+    });
+}
+
 void ComparePage::setTargetAccuracy(double accuracy) {
     m_toolbar->setTargetAccuracy(accuracy);
 }
@@ -173,10 +165,16 @@ void ComparePage::change(const std::function<void(Comparison::Settings&)>& edit)
             settings.variants, [](const Variant& one) { return one.layout.has_value(); }))
         settings.variants = readyMadePairs(m_current.adapted().scenario).front().variants;
     if (std::exchange(settings.current, m_current).architecture() != m_current.architecture())
-        followArchitecture(settings, m_current.architecture());
+        followArchitecture(settings.variants, m_current.architecture());
     edit(settings);
-    if (m_grid || m_toolbar->seeds() > 1 || settings.variants.size() > Comparison::maxReplayed)
+    m_follower.applyTo(settings);
+    if (m_grid || m_toolbar->seeds() > 1 || settings.variants.size() > Comparison::maxReplayed) {
+        m_comparison.cancelPreview();
         m_comparison.queue().stop();
+    } else if (m_follower.showsPair() && settings.variants != m_comparison.settings().variants
+        && m_comparison.running()) {
+        m_comparison.queue().cancel(); // rather than restart without Start
+    }
     m_comparison.setSettings(settings);
     if (m_form)
         m_form->setTrains(settings.source != RunSource::Timing);
@@ -191,7 +189,7 @@ void ComparePage::setCurrent(const ScenarioRequest& current) {
     if (!supports(current.scenario(), Capability::Reconfiguration)
         && supports(before.scenario(), Capability::Reconfiguration) && !m_comparison.running()
         && !m_sweep.isOpen())
-        return showPair(scriptPair(current.adapted().scenario));
+        return showHeadlinePair();
     const Scenario scenario = withoutPython(current.adapted().scenario);
     if (m_form)
         m_form->setBase(scenario);
@@ -202,8 +200,41 @@ void ComparePage::setCurrent(const ScenarioRequest& current) {
         change([](Comparison::Settings&) {});
 }
 
+void ComparePage::setHeadlinePair(std::optional<HeadlinePair> pair) {
+    const bool hadPair = m_follower.hasPair();
+    if (m_follower.setPair(std::move(pair)) && !m_sweep.isOpen()) {
+        if (hadPair && m_comparison.running())
+            m_comparison.queue().cancel();
+        m_toolbar->clock()->setPlaying(m_autoplay && !m_isMeasuring);
+        change([](Comparison::Settings&) {});
+    } else if (m_follower.hasPair() != hadPair) {
+        refresh();
+    } else if (m_follower.showsPair()) {
+        askQuestion();
+    }
+}
+
+void ComparePage::setMeasuring(bool measuring) {
+    if (std::exchange(m_isMeasuring, measuring) == measuring)
+        return;
+    if (measuring && m_follower.showsPair()) {
+        m_comparison.cancelPreview();
+        m_toolbar->clock()->setPlaying(false);
+    }
+    m_refresh.start();
+}
+
+void ComparePage::previewPair() {
+    if (!isVisible() || m_isMeasuring || isSweep() || !m_follower.showsPair()
+        || m_comparison.running() || !m_comparison.needsPreview())
+        return;
+    m_toolbar->clock()->setPlaying(m_autoplay);
+    m_comparison.preview();
+}
+
 /// The results of the earlier setup return with it.
 void ComparePage::showEvent(QShowEvent*) {
+    m_refresh.start();
     if (m_comparison.settings().current == m_current || m_sweep.isOpen() || m_comparison.running())
         refresh();
     else
@@ -239,12 +270,21 @@ void ComparePage::setReducedMotion(bool reduced) {
     m_toolbar->clock()->setReducedMotion(reduced);
 }
 
+void ComparePage::showHeadlinePair() {
+    replay(defaultPair(m_current.adapted().scenario), true);
+}
+
 void ComparePage::showPair(const ReadyMadePair& pair) {
+    replay(pair, false);
+}
+
+void ComparePage::replay(const ReadyMadePair& pair, bool followsHeadline) {
     change([&](Comparison::Settings& settings) {
+        m_follower.setFollowing(followsHeadline);
         m_grid = false;
         m_toolbar->setSeeds(1);
         m_toolbar->setShowsTable(false);
-        m_toolbar->clock()->setPlaying(m_autoplay);
+        m_toolbar->clock()->setPlaying(m_autoplay && !m_isMeasuring);
         m_replay->setCharts(pair.charts);
         settings.variants = pair.variants;
         m_addedTo = m_current;
@@ -257,7 +297,7 @@ void ComparePage::showPair(const ReadyMadePair& pair) {
 
 void ComparePage::showVariants() {
     if (isSweep())
-        showPair({.variants = m_comparison.settings().variants});
+        replay({.variants = m_comparison.settings().variants}, m_follower.isFollowing());
 }
 
 void ComparePage::showSavedRuns(QStringList files) {
@@ -296,10 +336,9 @@ void ComparePage::showScenarios(const std::vector<Scenario>& scenarios) {
 void ComparePage::runScenarios(const std::vector<Scenario>& scenarios) {
     if (m_sweep.running())
         return change({}); // says so
-    const bool simulates = std::ranges::all_of(scenarios, [](const Scenario& scenario) {
-        return scenario.cluster.emulate && scenario.cluster.compute.kind != ComputeKind::Measured
-            && (!scenario.python || scriptOf(scenario));
-    });
+    if (m_follower.isPair(scenarios))
+        return showHeadlinePair();
+    const bool simulates = std::ranges::all_of(scenarios, canPreview);
     const RunSource usersSource = m_usersSource.value_or(m_comparison.settings().source);
     m_usersSource = simulates ? RunSource::Simulated : RunSource::Processes; // showPair() takes it
     showPair({.variants = fixedVariants(scenarios)});
@@ -336,6 +375,7 @@ void ComparePage::openSweep(const QString& folderOrFigure) {
     } else {
         change([&](Comparison::Settings& settings) {
             m_grid = false;
+            m_follower.setFollowing(false);
             m_toolbar->setSeeds(opened.repeats);
             settings = {.current = m_current, .source = runSourceOf(opened)};
             for (const std::string& name : opened.axes[0].values)
@@ -369,7 +409,7 @@ std::optional<SweepPlan> ComparePage::plan() const {
 void ComparePage::toggleRunning() {
     if (m_sweep.running())
         m_sweep.pause();
-    else if (m_comparison.running())
+    else if (m_comparison.running() && !m_comparison.isPreviewing())
         m_comparison.queue().stop();
     else if (m_sweep.isOpen() && (m_sweep.isUnbuiltFigure() || !m_sweep.results().complete()))
         m_sweep.resume();
@@ -381,6 +421,8 @@ void ComparePage::toggleRunning() {
 }
 
 void ComparePage::start() {
+    if (m_isMeasuring)
+        return;
     change([](Comparison::Settings&) {});
     for (std::size_t index = 0; !m_grid && index < m_comparison.entries().size(); ++index) {
         const Scenario& scenario = m_comparison.entries()[index].scenario;
@@ -454,12 +496,14 @@ std::vector<Scenario> ComparePage::shownScenarios() const {
 void ComparePage::showControls() {
     const Comparison::Settings& settings = m_comparison.settings();
     const auto runs = [](const Variant& variant) { return variant.runFile.empty(); };
-    CompareToolbar::State state{.startText = m_comparison.running() ? tr("&Stop")
-            : m_comparison.hasAllResults() && !isSweep()            ? tr("Re&start")
-                                                                    : tr("&Start"),
+    const bool isStarted = m_comparison.running() && !m_comparison.isPreviewing();
+    CompareToolbar::State state{.startText = isStarted ? tr("&Stop")
+            : m_comparison.isComplete() && !isSweep()  ? tr("Re&start")
+                                                       : tr("&Start"),
         .canStart = std::ranges::any_of(settings.variants, runs),
         .locked = m_sweep.running(),
         .replays = !isSweep(),
+        .offersPair = m_follower.hasPair() && !followsHeadline(),
         .source = settings.source,
         .status = m_sweep.stateText()};
     if (m_sweep.isOpen()) {
@@ -474,6 +518,8 @@ void ComparePage::showControls() {
         if (wanted && state.status.isEmpty())
             state.status = sweepSizeText(*wanted);
     }
+    if (m_isMeasuring && !isStarted && !m_sweep.running())
+        state.canStart = false;
     m_toolbar->setScenario(
         m_current.adapted().scenario, isRegression(m_comparison.entries().front().scenario));
     m_toolbar->setState(state);
@@ -500,21 +546,53 @@ void ComparePage::showBody() {
         m_body->setCurrentIndex(0);
     }
     m_replay->refresh();
-    const bool hasPair = !isSweep() && m_comparison.entries().size() > 1 && m_comparison.row(0)
-        && m_comparison.row(1);
-    m_answers.ask(hasPair ? std::optional(variantQuestion(m_comparison, 1)) : std::nullopt);
-    showAnswer();
+    askQuestion();
     showSummary(known);
 }
 
+void ComparePage::askQuestion() {
+    std::optional<AnswerModel::Question> question;
+    if (!isSweep() && m_follower.showsPair())
+        question = m_follower.question(m_comparison);
+    else if (!isSweep() && m_comparison.entries().size() > 1 && m_comparison.row(0)
+        && m_comparison.row(1))
+        question = variantQuestion(m_comparison, 1);
+    m_answered = question ? question->setup : std::nullopt;
+    m_answers.ask(std::move(question));
+    showAnswer();
+}
+
 void ComparePage::showAnswer() {
-    m_headline->setAnswer(m_answers.answer());
+    m_headline->setAnswer(m_answers.answer(), m_answered.has_value());
     m_headline->setHidden(m_answers.answer().lead.isEmpty());
     m_priceChart->follow(m_answers.answer());
 }
 
+QString ComparePage::nextStepText(const RunSet& results) const {
+    if (!results.pairs.empty() || m_comparison.running() || m_sweep.isOpen())
+        return {};
+    if (followsHeadline() && !m_follower.hasPair())
+        return tr("Change a setting above to compare the new setup with this one, or choose a "
+                  "ready-made pair.");
+    if (followsHeadline())
+        return (m_comparison.row(0) && m_comparison.row(1))
+                || std::ranges::all_of(m_comparison.scenarios(), canPreview)
+            ? QString()
+            : tr("Press Start: this pair needs real processes.");
+    const auto isEagerWithoutImbalance = [](const Scenario& scenario) {
+        return isEager(scenario.architecture.kind) && scenario.cluster.emulate
+            && scenario.cluster.stragglers.empty() && !computeTimesVary(scenario);
+    };
+    return followsCurrent()
+            && std::ranges::any_of(m_comparison.scenarios(), isEagerWithoutImbalance)
+        ? tr("Choose a straggler above to see what eager-SGD changes.")
+        : QString();
+}
+
 void ComparePage::showSummary(const RunSet& results) {
     QStringList parts{m_message}, warnings;
+    if (m_isMeasuring)
+        parts << tr("Nothing starts until the measurement has finished.");
     if (const SweepPlan& open = m_sweep.results().plan; m_sweep.isOpen())
         parts << sweepTitle(open) << gridPhrase(open) << howItRuns(open);
     if (!m_grid) {
@@ -527,15 +605,9 @@ void ComparePage::showSummary(const RunSet& results) {
             parts << tr(
                 "The variants train the same model on the same data with the same global batch.");
         const auto hasOrigin = [](const Variant& variant) { return variant.origin.has_value(); };
-        const auto isEagerWithoutImbalance = [](const Scenario& scenario) {
-            return isEager(scenario.architecture.kind) && scenario.cluster.emulate
-                && scenario.cluster.stragglers.empty() && !computeTimesVary(scenario);
-        };
         const bool followsBar = !std::ranges::all_of(m_comparison.settings().variants, hasOrigin);
-        if (followsBar && results.pairs.empty()
-            && std::ranges::any_of(m_comparison.scenarios(), isEagerWithoutImbalance))
-            parts << tr("Choose a straggler above to see what eager-SGD changes.");
-        if (!followsBar && !m_sweep.isOpen() && m_addedTo != m_current)
+        parts << nextStepText(results);
+        if (!followsBar && !m_follower.isFollowing() && !m_sweep.isOpen() && m_addedTo != m_current)
             parts << tr(
                 "These variants keep their own settings. Ready-made pairs follow your setup.");
         if (followsBar && m_comparison.settings().current != m_current)

@@ -3,6 +3,7 @@
 
 #include "engine/library/library_entry.h"
 #include "views/compare/comparison_table.h"
+#include "views/compare/headline_pair.h"
 #include "views/compare/ready_made.h"
 #include "views/session/displayed_run.h"
 #include "views/sweep/sweep_runner.h"
@@ -26,7 +27,8 @@ class VariantBar;
 struct SessionPaths;
 
 /// The Compare tab. Two to four variants are replayed on one clock; more variants, several seeds or
-/// a grid of settings make a sweep.
+/// a grid of settings make a sweep. The variants are the headline's pair until the user chooses
+/// others.
 class ComparePage : public QWidget {
     Q_OBJECT
 
@@ -37,12 +39,18 @@ public:
 
     /// A sweep keeps its scenario, and so do runs in progress while the page is hidden.
     void setCurrent(const ScenarioRequest& current);
+    /// While the page shows this pair and is visible, it simulates the runs that are missing.
+    void setHeadlinePair(std::optional<HeadlinePair> pair);
+    /// Nothing starts during a measurement, which needs the cores for itself.
+    void setMeasuring(bool measuring);
     void setLibrary(const std::vector<LibraryEntry>& runs);
     /// Larger animations, without the timelines and the second chart.
     void setPresenting(bool presenting);
     void setTheme(const Theme& theme);
     void setReducedMotion(bool reduced);
 
+    /// Follows the headline again.
+    void showHeadlinePair();
     void showPair(const ReadyMadePair& pair);
     /// Missing files are filled in with the newest saved runs.
     void showSavedRuns(QStringList files = {});
@@ -64,6 +72,7 @@ public:
     void present(int direction);
 
     Comparison& comparison() { return m_comparison; }
+    const SetupAnswer& answer() const { return m_answers.answer(); }
     SweepRunner& sweep() { return m_sweep; }
     /// 0 to 1; 0 for none. Sweeps that train are timed to it, too.
     void setTargetAccuracy(double accuracy);
@@ -77,19 +86,27 @@ public:
     std::vector<Scenario> shownScenarios() const;
     /// Whether a change of the current scenario changes any of them.
     bool followsCurrent() const;
+    /// Whether the replay or the table shows the headline's pair, or will once there is one.
+    bool followsHeadline() const { return m_follower.isFollowing() && !isSweep(); }
 
 signals:
     void refreshed();
     /// A ready-made pair needs a straggler in the current scenario.
     void stragglerWanted();
     void targetAccuracyChosen(double accuracy);
+    void baselineChosen(const ringside::BaselineChoice& choice);
+    void offerAccepted(const ringside::WinOffer& offer);
 
 protected:
     void keyPressEvent(QKeyEvent* event) override;
     void showEvent(QShowEvent*) override;
+    void hideEvent(QHideEvent*) override { m_comparison.cancelPreview(); }
 
 private:
     void connectToolbar();
+    void connectHeadline();
+    void replay(const ReadyMadePair& pair, bool followsHeadline);
+    void previewPair();
     /// Closes the open sweep. Does nothing while that is running.
     void change(const std::function<void(Comparison::Settings&)>& edit);
     bool isSweep() const;
@@ -98,17 +115,21 @@ private:
     void refresh();
     void showControls();
     void showBody();
+    QString nextStepText(const RunSet& results) const;
     void showSummary(const RunSet& results);
+    void askQuestion();
     void showAnswer();
 
     Comparison m_comparison;
     SweepRunner m_sweep;
     AnswerModel m_answers;
+    PairFollower m_follower;
+    std::optional<ComparedSetup> m_answered; ///< if the headline offers its baselines
     ScenarioRequest m_current;
     ScenarioRequest m_addedTo; ///< the setup at the last showPair()
     QStringList m_savedFiles; ///< newest first
     Theme m_theme = Theme::light();
-    bool m_autoplay = true, m_grid = false;
+    bool m_autoplay = true, m_grid = false, m_isMeasuring = false;
     double m_target = 0;
     std::optional<RunSource> m_usersSource; ///< while runScenarios() has chosen another
     QString m_message; ///< shown until the next change

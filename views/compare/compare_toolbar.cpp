@@ -23,6 +23,7 @@ CompareToolbar::CompareToolbar(QString sweeps)
     : m_sweeps(std::move(sweeps))
     , m_start(new QPushButton)
     , m_choose(new QPushButton(tr("Ready-made")))
+    , m_pair(new QPushButton(tr("Setup and baseline")))
     , m_table(new QPushButton(tr("&Table")))
     , m_seeds(new QComboBox)
     , m_sources(new QActionGroup(this))
@@ -34,6 +35,7 @@ CompareToolbar::CompareToolbar(QString sweeps)
     auto* menu = new QMenu(m_choose);
     connect(menu, &QMenu::aboutToShow, this, [this, menu] { fillChoices(menu); });
     m_choose->setMenu(menu);
+    m_pair->setToolTip(tr("Compares your setup with its baseline again, as the Run tab does"));
     m_seeds->setAccessibleName(tr("Seeds"));
     m_seeds->setToolTip(
         tr("Sets the number of runs per configuration. Each run uses a different seed for its "
@@ -48,12 +50,17 @@ CompareToolbar::CompareToolbar(QString sweeps)
     auto* row = new QHBoxLayout(this);
     row->setContentsMargins({});
     row->setSpacing(8);
-    for (QWidget* control : QWidgetList{m_start, m_choose, m_seeds, createOptions()})
+    for (QWidget* control : QWidgetList{m_start, m_choose, m_seeds, createOptions(), m_pair})
         row->addWidget(control);
     row->addWidget(m_clock, 1);
     row->addWidget(m_status, 1);
     row->addWidget(m_table);
     connect(m_start, &QPushButton::clicked, this, &CompareToolbar::startClicked);
+    connect(m_pair, &QPushButton::clicked, this, [this] {
+        if (m_pair->hasFocus()) // it disappears
+            m_choose->setFocus();
+        emit headlinePairWanted();
+    });
     connect(m_seeds, &QComboBox::activated, this, &CompareToolbar::seedsChanged);
     connect(m_table, &QPushButton::toggled, this, &CompareToolbar::tableToggled);
 }
@@ -143,10 +150,11 @@ void CompareToolbar::fillEarlierSweeps(QMenu* menu) {
 void CompareToolbar::setState(const State& state) {
     m_start->setText(state.startText);
     m_start->setEnabled(state.canStart);
-    for (QWidget* control : QWidgetList{m_choose, m_seeds})
+    for (QWidget* control : QWidgetList{m_choose, m_pair, m_seeds})
         control->setEnabled(!state.locked);
     m_sources->setEnabled(!state.locked);
     m_sources->actions().at(qsizetype(state.source))->setChecked(true);
+    m_pair->setVisible(state.offersPair);
     m_clock->setVisible(state.replays);
     m_table->setVisible(state.replays);
     m_status->setVisible(!state.replays);

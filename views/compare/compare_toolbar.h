@@ -30,6 +30,7 @@ public:
         bool canStart = true;
         bool locked = false; ///< while a sweep is running
         bool replays = true; ///< rather than a sweep
+        bool offersPair = false; ///< the headline has a pair, and the page shows something else
         RunSource source = RunSource::Processes;
         QString status; ///< shown in place of the clock
     };
@@ -47,6 +48,7 @@ public:
 signals:
     void startClicked();
     void pairChosen(const ringside::ReadyMadePair& pair);
+    void headlinePairWanted();
     void savedRunsWanted();
     /// `name` is that of a built-in sweep, or empty.
     void gridWanted(const QString& name);
@@ -68,7 +70,7 @@ private:
     QString m_sweeps;
     Scenario m_scenario;
     bool m_loss = false;
-    QPushButton *m_start, *m_choose, *m_table;
+    QPushButton *m_start, *m_choose, *m_pair, *m_table;
     QComboBox* m_seeds;
     QActionGroup* m_sources;
     QDoubleSpinBox* m_target;

@@ -3,7 +3,9 @@
 
 #include "engine/prediction/epoch_estimate.h"
 #include "engine/scenario/adaptation/worker_count.h"
+#include "engine/scenario/code/script_trace.h"
 #include "engine/scenario/sample_count.h"
+#include "engine/scenario/worker_limit.h"
 #include "engine/scenario/workload.h"
 #include "engine/setup/result_names.h"
 #include "engine/setup/setup_summary.h"
@@ -35,6 +37,10 @@ std::optional<std::size_t> phaseWithSettings(
 
 } // namespace
 
+bool canPreview(const Scenario& scenario) {
+    return hasStatedTimes(scenario) && !executesCode(scenario);
+}
+
 QString Comparison::Entry::label() const {
     return run ? nameWithPhase(name, *run) : name;
 }
@@ -59,14 +65,17 @@ std::vector<Scenario> Comparison::scenarios() const {
 
 void Comparison::setSettings(const Settings& settings) {
     const std::vector<Scenario> before = scenarios();
-    const bool wasRunning = running(), otherSource = settings.source != m_settings.source;
+    const bool wasStarted = running() && !isPreviewing();
+    const bool otherSource = settings.source != m_settings.source;
     m_settings = settings;
     adaptAll();
-    const bool restart = wasRunning && (otherSource || scenarios() != before);
+    const bool isChanged = otherSource || scenarios() != before, restart = wasStarted && isChanged;
     if (otherSource)
         m_queue.clear();
     else if (restart)
         m_queue.stop();
+    else if (isChanged)
+        cancelPreview();
     for (std::size_t index = 0; index < m_entries.size(); ++index)
         if (const std::string& file = settings.variants[index].runFile;
             !file.empty() && (!row(index) || row(index)->state == RunState::Failed))
@@ -85,14 +94,24 @@ void Comparison::onRowEnded(const RunSetRow& ended) {
     adaptAll();
 }
 
+std::optional<std::size_t> Comparison::phaseOf(std::size_t index, const ComparedRun& run) const {
+    const Variant& variant = m_settings.variants[index];
+    if (variant.runFile.empty())
+        return std::nullopt;
+    if (index < m_settings.phaseBegins.size())
+        if (const auto phase
+            = std::ranges::find(run.phases, m_settings.phaseBegins[index], &ComparedPhase::begin);
+            phase != run.phases.end())
+            return std::size_t(phase - run.phases.begin());
+    return phaseWithSettings(run, variant.origin);
+}
+
 void Comparison::attachRuns() {
     for (std::size_t index = 0; index < m_entries.size(); ++index) {
         const RunSetRow* known = row(index);
         std::shared_ptr<const ComparedRun>& run = m_entries[index].run;
         run = known ? known->run : nullptr;
-        const Variant& variant = m_settings.variants[index];
-        const auto phase = run && !variant.runFile.empty() ? phaseWithSettings(*run, variant.origin)
-                                                           : std::nullopt;
+        const auto phase = run ? phaseOf(index, *run) : std::nullopt;
         if (phase && *phase != run->phaseIndex) {
             auto chosen = std::make_shared<ComparedRun>(*run);
             chosen->phaseIndex = *phase;
@@ -113,7 +132,7 @@ void Comparison::adaptAll() {
             entry.scenario = variant.origin.value_or(entry.scenario);
             continue;
         }
-        if (!adaptation.errors.empty())
+        if (!adaptation.errors.empty() && !(variant.origin && runErrors(entry.scenario).empty()))
             entry.error = faultText(adaptation.errors.front());
         entry.scenario.notes.clear();
         entry.scenario.name.clear();
@@ -152,7 +171,8 @@ void Comparison::noteCommonChanges(const Scenario& current) {
         m_notes << tr("For all variants: %1.").arg(changes.join(QStringLiteral(", ")));
 }
 
-/// All of them keep the workers and steps that the most expensive one can afford.
+/// All of them keep the workers and steps that the most expensive one can afford. Those that are
+/// too large keep the ratio of their workers.
 void Comparison::shortenTimingStudies() {
     std::vector<Scenario*> studies;
     for (std::size_t index = 0; index < m_entries.size(); ++index)
@@ -162,9 +182,10 @@ void Comparison::shortenTimingStudies() {
             studies.push_back(&entry.scenario);
     if (studies.empty())
         return;
-    int workers = std::numeric_limits<int>::max();
+    int workers = std::numeric_limits<int>::max(), largest = 0;
     QString reduction;
     for (const Scenario* study : studies) {
+        largest = std::max(largest, study->cluster.workers);
         const ShortSimulation shortened = shortSimulation(*study);
         if (const int affordable = shortened.scenario.cluster.workers;
             affordable < std::min(workers, study->cluster.workers)) {
@@ -177,10 +198,11 @@ void Comparison::shortenTimingStudies() {
     m_notes << tr("Only the timing is simulated.") << reduction;
     Step steps = std::numeric_limits<Step>::max();
     for (Scenario* study : studies) {
-        if (study->cluster.workers > workers)
-            *study
-                = scalingVariant(scaledDownTo(*study, workers), study->architecture.kind, workers)
-                      .value_or(*study);
+        if (const int asked = study->cluster.workers; asked >= workers) {
+            const int fewer = std::max(1, workers * asked / largest);
+            *study = scalingVariant(scaledDownTo(*study, fewer), study->architecture.kind, fewer)
+                         .value_or(*study);
+        }
         *study = shortSimulation(*study).scenario;
         steps = std::min(steps, totalSteps(*study, assumedSampleCount(*study)));
     }
@@ -214,6 +236,13 @@ bool Comparison::hasAllResults() const {
     return true;
 }
 
+bool Comparison::isComplete() const {
+    for (std::size_t index = 0; index < m_entries.size(); ++index)
+        if (row(index) && row(index)->isPreview)
+            return false;
+    return hasAllResults();
+}
+
 double Comparison::progress() const {
     double sum = 0;
     for (std::size_t index = 0; index < m_entries.size(); ++index)
@@ -221,8 +250,8 @@ double Comparison::progress() const {
     return sum / double(m_entries.size());
 }
 
-void Comparison::start() {
-    std::vector<RunSetRow> all, missing;
+std::vector<std::pair<std::size_t, RunSetRow>> Comparison::runnableRows() const {
+    std::vector<std::pair<std::size_t, RunSetRow>> rows;
     for (std::size_t index = 0; index < m_entries.size(); ++index) {
         const Entry& entry = m_entries[index];
         if (!m_settings.variants[index].runFile.empty() || !entry.error.isEmpty()
@@ -230,16 +259,66 @@ void Comparison::start() {
                    entry.scenario, &Entry::scenario)
                 > 0)
             continue;
-        all.push_back({entry.scenario, m_settings.source});
+        RunSetRow wanted{entry.scenario, m_settings.source};
         const QString name = QString::fromStdString(defaultName(entry.scenario));
-        all.back().scenario.name = (name.contains(entry.name, Qt::CaseInsensitive)
+        wanted.scenario.name = (name.contains(entry.name, Qt::CaseInsensitive)
                 ? name
                 : entry.name + QStringLiteral(": ") + name)
-                                       .toStdString();
-        if (!row(index) || row(index)->state == RunState::Failed)
-            missing.push_back(all.back());
+                                   .toStdString();
+        rows.emplace_back(index, std::move(wanted));
+    }
+    return rows;
+}
+
+void Comparison::start() {
+    cancelPreview();
+    std::vector<RunSetRow> all, missing;
+    for (const auto& [index, wanted] : runnableRows()) {
+        all.push_back(wanted);
+        if (!row(index) || row(index)->state == RunState::Failed || row(index)->isPreview)
+            missing.push_back(wanted);
     }
     m_queue.add(missing.empty() ? all : missing);
+}
+
+bool Comparison::needsPreview() const {
+    bool isMissing = false;
+    for (std::size_t index = 0; index < m_entries.size(); ++index) {
+        const Entry& entry = m_entries[index];
+        if (row(index) || !entry.error.isEmpty())
+            continue;
+        if (!canPreview(m_settings.variants[index].origin.value_or(entry.scenario)))
+            return false;
+        isMissing = true;
+    }
+    return isMissing;
+}
+
+void Comparison::preview() {
+    constexpr std::size_t keptPreviews = 12; // each has a temporary file
+    m_queue.trimPreviews(keptPreviews);
+    const auto isLarge
+        = [](const Entry& entry) { return entry.scenario.cluster.workers > maxListedWorkers; };
+    const bool trains
+        = m_settings.source != RunSource::Timing && std::ranges::none_of(m_entries, isLarge);
+    std::vector<RunSetRow> missing;
+    for (auto& [index, wanted] : runnableRows()) {
+        wanted.source = trains ? RunSource::Simulated : RunSource::Timing;
+        wanted.isPreview = true;
+        if (!row(index))
+            missing.push_back(std::move(wanted));
+    }
+    m_queue.add(missing);
+}
+
+bool Comparison::isPreviewing() const {
+    return std::ranges::any_of(m_queue.rows(),
+        [](const RunSetRow& known) { return known.isPreview && known.isPending(); });
+}
+
+void Comparison::cancelPreview() {
+    if (isPreviewing())
+        m_queue.cancel();
 }
 
 SweepPlan Comparison::sweepPlan(int seeds) const {

@@ -9,6 +9,9 @@ namespace ringside {
 
 class Measurements;
 
+/// Whether the simulator gives its times without executing the user's code.
+bool canPreview(const Scenario& scenario);
+
 /// The variants of the Compare page, their scenarios and their runs. It has no widgets.
 /// A variant keeps its run as long as its scenario stays the same. A saved run that was changed
 /// stands for its last phase with the settings of Variant::origin.
@@ -22,6 +25,8 @@ public:
         ScenarioRequest current;
         std::vector<Variant> variants;
         RunSource source = RunSource::Processes;
+        /// By variant, for saved runs whose phases can have equal settings. It may be empty.
+        std::vector<Time> phaseBegins;
     };
     struct Entry {
         QString name;
@@ -37,7 +42,7 @@ public:
     Comparison(const Measurements& measurements, const QString& coordinator, const QString& runs);
 
     const Settings& settings() const { return m_settings; }
-    /// Runs in progress restart if their scenarios change.
+    /// Runs in progress restart if their scenarios change, and previews end.
     void setSettings(const Settings& settings);
     const std::vector<Entry>& entries() const { return m_entries; }
     std::vector<Scenario> scenarios() const;
@@ -48,8 +53,16 @@ public:
     const Measurements& measurements() const { return m_measurements; }
 
     bool hasAllResults() const;
-    /// Runs the variants that have no results; all of them if none is missing.
+    /// Whether start() would repeat all runs.
+    bool isComplete() const;
+    /// Runs the variants that have no results or only a preview; all of them if none is missing.
     void start();
+    /// Whether a variant has no run, and canPreview() holds for each such variant.
+    bool needsPreview() const;
+    /// Simulates those variants, whichever source is chosen.
+    void preview();
+    bool isPreviewing() const;
+    void cancelPreview();
     RunQueue& queue() { return m_queue; }
     /// Whether processes are running, as opposed to saved files being read.
     bool running() const;
@@ -62,6 +75,9 @@ signals:
     void changed();
 
 private:
+    /// A row for each distinct scenario that can run, with the index of its variant.
+    std::vector<std::pair<std::size_t, RunSetRow>> runnableRows() const;
+    std::optional<std::size_t> phaseOf(std::size_t index, const ComparedRun& run) const;
     void adaptAll();
     void noteCommonChanges(const Scenario& current);
     void shortenTimingStudies();

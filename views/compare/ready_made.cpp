@@ -3,7 +3,10 @@
 
 #include "engine/scenario/presets/cluster_links.h"
 #include "engine/scenario/schema/scenario_json.h"
+#include "engine/scenario/workload.h"
 #include "views/compare/comparison_words.h"
+
+#include <algorithm>
 
 namespace ringside {
 
@@ -60,6 +63,15 @@ Variant withTenfoldBandwidth(const Scenario& current) {
     return Variant().withEdit(current, faster);
 }
 
+/// A script on its own network, and on one with a tenth of the bandwidth.
+ReadyMadePair scriptPair(const Scenario& scenario) {
+    Scenario slower = scenario;
+    const LinkSpeed link = networkSpeed(scenario.cluster);
+    setNetworkSpeed(slower.cluster, {std::max(1e3, link.bandwidthBitsPerS / 10), link.latencyS});
+    return {.variants = {{}, Variant().withEdit(scenario, slower)},
+        .charts = {{{ChartKind::Waiting}, {ChartKind::StepTimes}}}};
+}
+
 } // namespace
 
 std::vector<ReadyMadePair> readyMadePairs(const Scenario& current) {
@@ -79,6 +91,27 @@ std::vector<ReadyMadePair> readyMadePairs(const Scenario& current) {
             {withOverlap(current, Overlap::None), withOverlap(current, Overlap::WithinStep)}},
         {ComparisonText::tr("This network and a 10 times faster one"),
             {{}, withTenfoldBandwidth(current)}}};
+}
+
+ReadyMadePair defaultPair(const Scenario& current) {
+    if (!supports(current, Capability::Reconfiguration))
+        return scriptPair(current);
+    ReadyMadePair pair{.variants = {{ArchitectureKind::Ring}, {ArchitectureKind::EagerSolo}}};
+    followArchitecture(pair.variants, current.architecture.kind);
+    return pair;
+}
+
+void followArchitecture(std::vector<Variant>& variants, ArchitectureKind kind) {
+    const auto isFixed = [kind](const Variant& variant) {
+        return variant.origin || variant.architecture.value_or(kind) == kind;
+    };
+    if (std::ranges::any_of(variants, isFixed))
+        return;
+    const bool sameKind
+        = std::ranges::count(variants, variants.front().architecture, &Variant::architecture)
+        == std::ssize(variants);
+    variants = sameKind ? std::vector<Variant>{{kind}, {variants.front().architecture}} : variants;
+    variants.front() = {kind};
 }
 
 } // namespace ringside

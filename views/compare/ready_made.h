@@ -15,7 +15,11 @@ struct ReadyMadePair {
     std::array<OfferedChart, 2> charts{{{ChartKind::Waiting}, {ChartKind::Accuracy}}};
 };
 
-/// Comparisons that a course needs, based on `current`. The first is the default.
+/// Comparisons that a course needs, based on `current`.
 std::vector<ReadyMadePair> readyMadePairs(const Scenario& current);
+/// For a setup without a baseline: its architecture and eager-SGD, or a script on two networks.
+ReadyMadePair defaultPair(const Scenario& current);
+/// The first variant takes a newly chosen architecture, unless the variants have it already.
+void followArchitecture(std::vector<Variant>& variants, ArchitectureKind kind);
 
 } // namespace ringside

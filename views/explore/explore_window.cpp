@@ -146,9 +146,11 @@ void ExploreWindow::compare(const Scenario& other) {
     emit compareWanted({{}, variant});
 }
 
-/// The best other layout, or else the curves at the cursor.
+/// The baseline. Without one, the best other layout, or else the curves at the cursor.
 void ExploreWindow::compareShown() {
     constexpr std::size_t maxCompared = 4;
+    if (m_model.setup().baseline)
+        return emit pairWanted();
     if (const Layout* rival = shows(Page::Layouts) ? layoutsPage().rival() : nullptr)
         return emit compareWanted({{}, {.layout = rival->setup.scenario}});
     std::vector<Variant> variants{{}};

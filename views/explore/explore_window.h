@@ -44,6 +44,8 @@ public:
 
 signals:
     void runWanted();
+    /// For the setup beside its baseline.
+    void pairWanted();
     /// The first variant is the setup itself.
     void compareWanted(const std::vector<ringside::Variant>& variants);
     /// `page` is relative to resources/docs.

@@ -59,6 +59,14 @@ bool removeIfWithoutSteps(const QString& file) {
     return isEmpty;
 }
 
+void deleteInBackground(QObject* owner, const QString& file) {
+    const auto remove = [file] {
+        removeRunFile(file);
+        return true;
+    };
+    inBackground(owner, remove, [](bool) {});
+}
+
 } // namespace
 
 bool canRunConcurrently(const Scenario& scenario, std::size_t count) {
@@ -112,6 +120,21 @@ void RunQueue::stop() {
     for (RunProcess* process : findChildren<RunProcess*>())
         process->stop(killAfterMs);
     emit changed();
+}
+
+void RunQueue::cancel() {
+    std::erase_if(m_rows,
+        [](const RunSetRow& row) { return row.isPending() && row.source != RunSource::Saved; });
+    stop();
+}
+
+void RunQueue::trimPreviews(std::size_t kept) {
+    const auto hasEnded = [](const RunSetRow& row) { return row.isPreview && !row.isPending(); };
+    while (std::size_t(std::ranges::count_if(m_rows, hasEnded)) > kept) {
+        const auto oldest = std::ranges::find_if(m_rows, hasEnded);
+        deleteInBackground(this, oldest->file);
+        m_rows.erase(oldest);
+    }
 }
 
 void RunQueue::clear() {
@@ -170,7 +193,7 @@ void RunQueue::launch(RunSetRow& row) {
     connect(
         process, &RunProcess::said, this, std::bind_front(&RunQueue::readProgress, this, row.id));
     connect(process, &RunProcess::ended, this,
-        [=, this, id = row.id, file = row.file](const QString& error) {
+        [=, this, id = row.id, file = row.file, isPreview = row.isPreview](const QString& error) {
             process->deleteLater();
             RunSetRow* ended = rowWithId(id);
             const bool wasStopped = !ended || !ended->isPending();
@@ -184,6 +207,8 @@ void RunQueue::launch(RunSetRow& row) {
                     [this](bool) { emit runSaved(); });
             else if (kept)
                 emit runSaved();
+            else if (!ended && isPreview)
+                deleteInBackground(this, file);
         });
     QStringList arguments = runArguments(row, scenarioFile);
     if (row.scenario.python && executesCode(row.scenario) && allows(row.scenario))

@@ -35,6 +35,7 @@ struct RunSetRow {
     std::shared_ptr<const ComparedRun> run; ///< null until the file has been read
     std::optional<Measurement> measurement; ///< none without a complete epoch
     bool shapesLinks = false; ///< for processes
+    bool isPreview = false; ///< a simulation that the user did not start
 
     bool isPending() const { return state == RunState::Queued || state == RunState::Running; }
 };
@@ -54,6 +55,10 @@ public:
     void add(const std::vector<RunSetRow>& rows);
     /// Ends all pending runs, which count as failed.
     void stop();
+    /// Ends all pending runs, and forgets their rows.
+    void cancel();
+    /// Forgets the previews that have ended, except for the newest, and deletes their files.
+    void trimPreviews(std::size_t kept);
     /// Stops, and forgets all rows.
     void clear();
     /// Starts all runs at once if canRunConcurrently().

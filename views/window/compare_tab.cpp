@@ -35,11 +35,31 @@ CompareTab::CompareTab(Workbench& bench, LibraryPanel* library, SetupBar* bar)
         ->setShortcut(Qt::CTRL | Qt::SHIFT | Qt::Key_W);
     connect(library, &LibraryPanel::compareRequested, this, &CompareTab::compare);
     connect(bench.tabs, &MainTabs::currentChanged, this, &CompareTab::updateBar);
+    connect(bench.tabs, &MainTabs::aboutToChange, this, [this](Tab tab) {
+        m_prefersSetup = m_prefersSetup && tab != Tab::Run;
+        updatePair();
+    });
+    connect(&bench.setup, &SetupEdits::setupChanged, this, [this] {
+        m_prefersSetup = m_bench.tabs->current() != Tab::Run;
+        updatePair();
+    });
+    connect(&bench.results, &RunResults::changed, this, &CompareTab::updatePair);
+}
+
+void CompareTab::updatePair() {
+    if (ComparePage* page = m_page->existing(); page && m_bench.tabs->current() == Tab::Compare)
+        sendPair(*page);
+}
+
+void CompareTab::sendPair(ComparePage& page) {
+    page.setHeadlinePair(headlinePair(m_bench.results, m_prefersSetup, m_bench.paths.runs));
 }
 
 void CompareTab::updateBar() {
     const ComparePage* shown
         = m_bench.tabs->current() == Tab::Compare ? m_page->existing() : nullptr;
+    if (shown && shown->followsHeadline()) // the bar then edits the setup, as on the Run tab
+        shown = nullptr;
     m_bar->setVariants(shown ? shown->shownScenarios() : std::vector<Scenario>(),
         !shown || shown->followsCurrent());
 }
@@ -57,6 +77,9 @@ ComparePage* CompareTab::createPage() {
     page->setPresenting(m_presenting);
     page->setReducedMotion(m_bench.settings.reducedMotion());
     page->setCurrent(m_bench.setup.request());
+    page->setMeasuring(m_isMeasuring);
+    if (m_bench.tabs->current() == Tab::Compare)
+        sendPair(*page);
     page->setLibrary(m_library->runs());
     page->setTargetAccuracy(m_bench.target.accuracy());
     connect(&m_bench.target, &TargetAccuracy::changed, page, &ComparePage::setTargetAccuracy);
@@ -67,6 +90,8 @@ ComparePage* CompareTab::createPage() {
         [this, page] { page->setLibrary(m_library->runs()); });
     connect(&page->comparison().queue(), &RunQueue::runSaved, m_library, &LibraryPanel::refresh);
     connect(page, &ComparePage::refreshed, this, &CompareTab::updateBar);
+    connect(page, &ComparePage::baselineChosen, &m_bench.setup, &SetupEdits::setBaseline);
+    connect(page, &ComparePage::offerAccepted, &m_bench.setup, &SetupEdits::accept);
     connect(page, &ComparePage::stragglerWanted, this, &CompareTab::addStraggler);
     connect(&page->comparison(), &Comparison::changed, this, &CompareTab::reportProgress);
     connect(&page->sweep(), &SweepRunner::stateChanged, this, &CompareTab::reportProgress);
@@ -89,6 +114,17 @@ void CompareTab::setPresenting(bool presenting) {
 void CompareTab::showRace() {
     page().showVariants();
     page().setFocus();
+}
+
+void CompareTab::showSetup() {
+    m_prefersSetup = true;
+    page().showHeadlinePair();
+}
+
+void CompareTab::setMeasuring(bool measuring) {
+    m_isMeasuring = measuring;
+    if (ComparePage* page = m_page->existing())
+        page->setMeasuring(measuring);
 }
 
 void CompareTab::showSweep() {

@@ -23,6 +23,9 @@ public:
     ComparePage& page();
     void setPresenting(bool presenting);
     void showRace();
+    /// Shows the setup beside its baseline.
+    void showSetup();
+    void setMeasuring(bool measuring);
     void showSweep();
     /// Moves the replay to the next (+1) or previous (-1) stop.
     void present(int direction);
@@ -42,12 +45,16 @@ private:
     ComparePage* createPage();
     void reportProgress();
     void updateBar();
+    void updatePair();
+    void sendPair(ComparePage& page);
     void addStraggler();
 
     Workbench& m_bench;
     LibraryPanel* m_library;
     SetupBar* m_bar;
-    bool m_presenting = false;
+    bool m_presenting = false, m_isMeasuring = false;
+    /// The setup was chosen on another tab than Run, whose headline may be about an earlier phase.
+    bool m_prefersSetup = false;
     StudyPoints* m_studyPoints;
     LazyPage<ComparePage>* m_page;
 };

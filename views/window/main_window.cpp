@@ -195,6 +195,8 @@ void MainWindow::makeParts() {
     connect(scaling, &ScalingRuns::busy, status, &StatusStrip::setElsewhere);
     connect(calibration, &AutoCalibration::busy, status, &StatusStrip::setElsewhere);
     connect(compare, &CompareTab::busy, status, &StatusStrip::setElsewhere);
+    connect(scaling, &ScalingRuns::measuringChanged, compare, &CompareTab::setMeasuring);
+    connect(whatIf, &WhatIfTab::pairWanted, compare, &CompareTab::showSetup);
     connect(whatIf, &WhatIfTab::compareWanted, compare, &CompareTab::addVariants);
     connect(charts, &ChartColumn::explainWanted, explanation, &RunExplanation::explainFile);
     connect(charts, &ChartColumn::restoreWanted, &m_bench.setup, &SetupEdits::returnTo);

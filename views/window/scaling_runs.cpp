@@ -332,6 +332,7 @@ void ScalingRuns::showState() {
     m_scalingButton->setHidden(isMeasuring || needsSimulation(m_bench.session.scenario()));
     m_measure->setEnabled(!isScaling);
     m_measure->setText(isMeasuring ? stopText : tr("Measure"));
+    emit measuringChanged(isMeasuring || (isScaling && !hasStatedTimes(m_startedFrom)));
     emit progressed(
         idle ? QString() : tr("run %1 of %2").arg(next - rows.begin() + 1).arg(rows.size()));
     if (idle || next->state == RunState::Running)

@@ -34,6 +34,8 @@ signals:
     void progressed(const QString& text);
     /// The error of the performance model after measured runs; empty once it no longer applies.
     void modelTested(const ringside::SetupAnswer& result);
+    /// Whether the runs are timed by the clock, which other work would disturb.
+    void measuringChanged(bool measuring);
     void runKept();
 
 private:

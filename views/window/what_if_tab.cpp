@@ -56,6 +56,7 @@ ExploreWindow* WhatIfTab::createExplorer() {
     connect(&m_bench.target, &TargetAccuracy::changed, model, followTarget);
     connect(model, &WhatIfModel::targetChosen, &m_bench.target, &TargetAccuracy::set);
     connect(page, &ExploreWindow::compareWanted, this, &WhatIfTab::compareWanted);
+    connect(page, &ExploreWindow::pairWanted, this, &WhatIfTab::pairWanted);
     connect(page, &ExploreWindow::recordKept, this, &WhatIfTab::runKept);
     connect(page, &ExploreWindow::openWanted, &m_bench.session, &Session::open);
     return page;

@@ -29,6 +29,8 @@ public:
 signals:
     /// A run file was added to the library.
     void runKept();
+    /// For the setup beside its baseline.
+    void pairWanted();
     void compareWanted(const std::vector<ringside::Variant>& variants);
 
 private:

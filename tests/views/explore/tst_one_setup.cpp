@@ -306,14 +306,26 @@ private slots:
         QCOMPARE(edits().current().baseline.value_or(Baseline()).scenario, oneNode);
     }
 
-    void variantsFromWhatIfFollowTheSetup() {
+    void thePairFromWhatIfFollowsTheSetup() {
         type(Slider::Straggler, "3");
         click("Compare");
         select(Tab::WhatIf);
         type(Slider::Workers, "6");
         select(Tab::Compare);
         const std::vector<Scenario> variants = find<ComparePage>().comparison().scenarios();
-        QCOMPARE(variants.size(), 4U);
+        QCOMPARE(variants.size(), 2U);
+        QCOMPARE(
+            variants[0].cluster, edits().current().baseline.value_or(Baseline()).scenario.cluster);
+        QCOMPARE(variants[1].cluster, scenario().cluster);
+    }
+
+    void withoutABaselineTheCurvesAreComparedAndFollowTheSetup() {
+        click("Compare");
+        select(Tab::WhatIf);
+        type(Slider::Workers, "6");
+        select(Tab::Compare);
+        const std::vector<Scenario> variants = find<ComparePage>().comparison().scenarios();
+        QVERIFY(variants.size() > 2);
         for (const Scenario& variant : variants)
             QCOMPARE(variant.cluster, scenario().cluster);
     }
