@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 /// <reference path="types.d.ts" />
 // Starts the engine, fills in the page's text, and runs the page that the address names:
-// #scenario=...&compare=...&lesson=...&lang=... The lab adds what else is on its screen.
+// #scenario=...&compare=...&pair=1&lesson=...&lang=... The lab adds what else is on its screen.
 
 /** @param {string} id */
 const element = id => /** @type {HTMLElement} */ (document.getElementById(id));

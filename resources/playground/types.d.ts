@@ -11,7 +11,7 @@ interface BaselineLinks { baseline?: string; undone?: string; rival?: string }
 interface EditedScenario extends BaselineLinks { link: string; choices: string; workload: string; file: string; name: string; notes: string; warnings: string; trainable: boolean; controls: Control[]; layouts: LayoutsData | null }
 interface RunData { name: string; short: string; rounds: [number, number, number][]; count: number; unit: number }
 interface RunAnswer {
-  page: RunData; hue: number; complete: boolean; summary: string; offer?: { text: string; request: Change['request'] }; extent: string; calculation: string;
+  page: RunData; hue: number; complete: boolean; summary: string; offer?: { text: string; request: EditRequest }; extent: string; calculation: string;
   settings: string; time: RunTime; epochsDiffer: boolean; epochs: string[]; nodes: string[];
 }
 interface RunTime { seconds: number; shares: number[] }
@@ -25,8 +25,10 @@ interface CurveData {
   tried?: [string, number][]; answersQuestion?: boolean; crossings?: [number, number, string][];
 }
 interface PriceAnswer { text: string; explanation?: string; missing: string[]; isLong?: boolean; chart?: CurveData | null }
+type EditRequest = BaselineLinks & { control?: string; index?: number; value?: number; set?: string; scenario?: string; baselineEntry?: number; choices?: string; layout?: number; slow?: number };
 interface Change {
-  request: BaselineLinks & { control?: string; index?: number; value?: number; set?: string; scenario?: string; baselineEntry?: number; choices?: string; layout?: number; slow?: number };
+  /** None if only the scenarios on screen are rearranged. */
+  request?: EditRequest;
   /** Starts the message if the engine refuses it. */
   failure: string;
   continues: boolean;

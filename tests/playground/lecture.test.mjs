@@ -90,7 +90,11 @@ for (const screen of [laptop, phone]) test(`the class tutorial answers its five 
   await tab.page.click('#price');
   assert.match(await tab.download('figure:has(#curve) button', 'curve.svg'), /Test accuracy.*by time.*points lower.*Ring/s);
   await tab.page.click('#compare-two');
-  await answered('2.0× as fast as A: Ring', 'A: ');
+  await answered('2.0× as fast as Ring', 'A: ');
+  await tab.page.click('#edit-a');
+  await tab.setField('seed=2');
+  await tab.waitForText('#headline', 'as A: Ring');
+  await tab.page.click('#edit-b');
   await tab.choose('#control-training', 'plain SGD');
   await tab.waitForText('#headline', 'as A: Ring, momentum 0.9');
   await tab.choose('#control-preset', 'tree beat');
@@ -155,7 +159,7 @@ test('no setting and no button is ignored silently', async () => {
   await tab.choose('#control-compression', 'top-k');
   await tab.choose('#control-architecture', 'tree');
   await tab.page.$eval('#compare', button => button.click()); // while that change is simulated
-  await tab.waitForText('#headline', 'B:');
+  await tab.waitForText('#summary', 'B:');
   assert.match(await tab.text('#warnings'), /Compression/);
   await tab.setField('epochs=1');
   await tab.page.$eval('#train', button => button.click());

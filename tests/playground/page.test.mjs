@@ -80,6 +80,10 @@ test('compares two scenarios and keeps both in the link', async () => {
   await tab.waitForText('#summary p:last-child', 'are skipped');
   await tab.page.waitForSelector('#hand-in:not([hidden])');
   assert.match(await tab.download('#svg-timeline', 'timeline.svg'), /A: Ring.*B: Solo/s);
+  await tab.page.click('#edit-a');
+  await tab.setField('epochs=19');
+  await tab.page.waitForSelector('#to-pair:not([hidden])');
+  await tab.page.click('#edit-b');
   await tab.page.focus('#control-workers');
   await tab.page.keyboard.press('ArrowRight');
   await tab.page.waitForFunction(() => decodeURIComponent(globalThis.location.hash).includes('"workers":5'));
@@ -88,7 +92,41 @@ test('compares two scenarios and keeps both in the link', async () => {
   assert.equal((await tab.page.$$('.stage')).length, 2);
   const { architecture, cluster } = await savedScenario('first-run.json');
   assert.deepEqual([architecture.kind, cluster.workers, cluster.stragglers[0].factor], ['eager-solo', 5, 2]);
-  await tab.waitForText('#headline', 'so schnell wie A: Ring, 4 Worker (2,');
+  await tab.waitForText('#headline', 'so schnell wie A: Ring, 4 Worker, 19 Epochen (2,');
+});
+
+test('Compare shows the pair of the headline until A is edited', async () => {
+  const sides = () => tab.page.$$eval('.stage h2', titles => titles.map(title => title.textContent).join(' | '));
+  const showsPair = async (headline, names) => {
+    await tab.waitForText('#headline', headline);
+    assert.match(await sides(), names);
+    assert.equal(await tab.page.$eval('#to-pair', button => button.hidden), true);
+  };
+  tab = await Tab.open(browser);
+  await tab.choose('#control-architecture', 'Local');
+  await tab.waitForText('#headline', 'as fast as Ring (1.35 s)');
+  const alone = await tab.text('#headline');
+  await tab.page.click('#compare');
+  await tab.page.waitForSelector('#compare[aria-pressed=true]');
+  await tab.waitForText('#summary', 'B: ');
+  await showsPair(alone, /^A: Ring.*B: Local/);
+  await tab.choose('#control-architecture', 'Parameter server');
+  await showsPair('2.66 s per epoch: 2.0× as long as Ring (1.35 s)', /^A: Ring.*B: .*erver/);
+  await tab.page.click('#baseline');
+  await tab.page.locator('#baselines button::-p-text(always Tree)').click();
+  await showsPair(' Tree (', /^A: Tree/);
+  await tab.reloadedBy(() => tab.page.reload());
+  await showsPair(' Tree (', /^A: Tree.*B: .*erver/);
+
+  await tab.page.click('#edit-a');
+  await tab.choose('#control-architecture', 'Ring');
+  await tab.waitForText('#headline', 'as A: Ring');
+  await tab.page.click('#to-pair');
+  await showsPair(' Tree (', /^A: Tree/);
+  await tab.page.click('#edit-a');
+  await tab.page.click('#compare');
+  await tab.page.waitForSelector('#compare[aria-pressed=false]');
+  await tab.waitForText('#headline', '2.66 s per epoch');
 });
 
 test('exchanges scenario files with the desktop program', async () => {

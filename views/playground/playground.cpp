@@ -168,9 +168,7 @@ std::string Playground::dispatch(const Json& request) {
                                          : RunEffort::Quick,
                 .firstStepsOnly = request.value("compared", false),
                 .onlyTime = request.value("onlyTime", false),
-                .setup = effort == "quick" || request.value("compared", false)
-                    ? std::nullopt
-                    : std::optional(setupOfRequest(request)),
+                .setup = effort == "quick" ? std::nullopt : std::optional(setupOfRequest(request)),
                 .progress = m_progress});
     }
     if (operation == "tried")

@@ -14,7 +14,7 @@ class HeadlineView {
   #list = /** @type {HTMLDialogElement} */ ($('baselines'));
   #onChoose;
 
-  /** @param {(request: Change['request']) => void} onChoose */
+  /** @param {(request: EditRequest) => void} onChoose */
   constructor(onChoose) {
     this.#onChoose = onChoose;
     this.#button.setAttribute('aria-haspopup', 'dialog');
@@ -23,7 +23,7 @@ class HeadlineView {
 
   /**
    * @param {TriedAnswer} answer
-   * @param {boolean} offersList false while two scenarios are side by side
+   * @param {boolean} offersList false while A is not the baseline of B
    */
   show({ headline: [lead, name, end], tag, note }, offersList) {
     const button = this.#button, hadFocus = document.activeElement === button;
@@ -37,7 +37,7 @@ class HeadlineView {
 
   async #openList() {
     /** @type {{text: string, isCurrent: boolean}[]} */
-    const entries = await shell.engine.ask({ op: 'baselines', ...setupOf(shell.slots[0].scenario) });
+    const entries = await shell.engine.ask({ op: 'baselines', ...setupOf(shell.slots[shell.slots.length - 1].scenario) });
     this.#list.lastElementChild?.replaceChildren(...entries.map(({ text, isCurrent }, baselineEntry) => {
       const item = document.createElement('li'), button = item.appendChild(layoutElement('button', text));
       button.onclick = () => { this.#list.close(); this.#onChoose({ baselineEntry }); };

@@ -17,27 +17,37 @@ class Lab {
   #generation = 0;
   #refineTimer = 0;
   #announcedSummary = '';
+  /** Whether A is the baseline of B, and follows it. An edit of A ends that. */
+  #isPair = shell.address.has('pair') && shell.slots.length === 1;
   #controls = new ScenarioControls(this.edited.scenario.controls, (control, option, continues) => this.#choose(control, option, continues));
-  #tried = new TriedList(shell.address.getAll('tried'), request => this.change(request));
+  #tried = new TriedList(shell.address.getAll('tried'), request => this.#changeSetup(request));
   /** The scenario before the latest choice. All positions of a moving slider start from it. */
   #beforeChoice = this.edited.scenario;
 
   get edited() { return shell.slots[this.editedIndex]; }
 
+  /** The slots that the headline is about. In a pair, it is the same as without Compare. */
+  get #answered() { return this.#isPair && shell.slots[1]?.scenario.baseline ? shell.slots.slice(1) : shell.slots; }
+
   start() {
     $('train').onclick = () => (this.#training ? this.#stopBackground() : this.#train());
     $('recorded').onclick = () => curveView.toggleRecorded();
-    $('compare').onclick = () => this.#toggleComparison();
-    $('compare-two').onclick = () => this.#toggleComparison(this.#tried.baseline?.scenario);
+    $('compare').onclick = () => this.#rearrange(() => (shell.slots.length > 1 ? this.#endComparison() : this.#beginPair()));
+    for (const id of ['compare-two', 'to-pair'])
+      $(id).onclick = () => {
+        $('compare').focus(); // the button that was pressed disappears
+        this.#rearrange(() => this.#beginPair());
+      };
     ['edit-a', 'edit-b'].forEach((id, i) => { $(id).onchange = () => { this.editedIndex = i; this.#showChange(); }; });
     $('set-form').onsubmit = event => {
       event.preventDefault();
       this.change({ set: /** @type {HTMLInputElement} */ ($('set-field')).value });
     };
     $('summary').onclick = ({ target }) => {
-      const { offer } = this.edited.run;
+      const { offer } = shell.slots[shell.slots.length - 1].run;
       if (!offer || !(target instanceof HTMLButtonElement)) return;
       $('show-why').focus(); // the button that was pressed disappears
+      this.editedIndex = shell.slots.length - 1;
       this.change(offer.request);
     };
     connectDisclosures(() => this.#saveAddress());
@@ -47,7 +57,8 @@ class Lab {
     $('suggestion').hidden = shell.address.has('scenario');
     this.#tried.select(this.edited.scenario, false);
     const wasTrained = shell.address.has('trained');
-    this.#showChange().then(() => { if (wasTrained) this.#train(); });
+    if (this.#isPair) this.#rearrange(() => this.#beginPair());
+    (this.#applying ?? this.#showChange()).then(() => { if (wasTrained) this.#train(); });
     play(!calm.matches);
   }
 
@@ -60,8 +71,8 @@ class Lab {
     const onApplied = () => {
       if (['preset', 'architecture', 'model'].includes(id)) curveView.question = option < questions ? String(option) : null;
       if (id === 'preset') {
-        shell.slots.splice(1 - this.editedIndex, 1); // ends a comparison
-        [priceView.isOpen, this.#tried.rows, this.editedIndex] = [false, [], 0];
+        this.#endComparison();
+        [priceView.isOpen, this.#tried.rows] = [false, []];
       }
       if (id === 'preset' || axis) curveView.axis = axis || null;
     };
@@ -69,15 +80,55 @@ class Lab {
   }
 
   /**
-   * @param {Change['request']} request
+   * @param {EditRequest} request
    * @param {string} failure starts the message if the engine refuses it
    */
   change(request, failure = say.unchanged) { this.#enqueue({ request, failure, continues: false }); }
 
+  /** @param {EditRequest} request from the headline or Tried, which describe B in a pair */
+  #changeSetup(request) {
+    if (this.#isPair) this.editedIndex = shell.slots.length - 1;
+    this.change(request);
+  }
+
+  /** @param {() => void} action changes which scenarios are on screen, after the changes that are waiting */
+  #rearrange(action) {
+    const onApplied = () => {
+      action();
+      for (const slot of shell.slots) if (slot.effort === 'full') slot.effort = 'quick'; // other steps are animated now
+    };
+    this.#enqueue({ failure: say.unchanged, continues: false, onApplied });
+  }
+
+  #beginPair() {
+    if (shell.slots.length === 1) shell.slots.unshift({ ...shell.slots[0] });
+    [this.#isPair, this.editedIndex] = [true, 1];
+  }
+
+  #endComparison() {
+    if (shell.slots.length > 1) shell.slots.splice(this.#isPair ? 0 : 1 - this.editedIndex, 1);
+    [this.#isPair, this.editedIndex] = [false, 0];
+  }
+
+  /** After an edit of A. The summary of B was about its baseline. */
+  #endPair() {
+    const setup = shell.slots[1];
+    this.#isPair = false;
+    shell.slots[1] = { ...setup, run: { ...setup.run, offer: undefined }, effort: 'quick' };
+  }
+
+  /** Makes A the baseline of B, or without one a copy of B. */
+  async #followBaseline() {
+    if (!this.#isPair) return;
+    const [first, setup] = shell.slots, link = setup.scenario.baseline;
+    if (!link) shell.slots[0] = { ...setup };
+    else if (link !== first.scenario.link) shell.slots[0] = await shell.loadSlot({ scenario: link });
+  }
+
   /** @param {Change} change */
   #enqueue(change) {
     // Of the positions that a slider passes while the engine is busy, only the last counts.
-    if (change.continues && this.#changes.at(-1)?.request.control === change.request.control) change.continues = Boolean(this.#changes.pop()?.continues);
+    if (change.continues && this.#changes.at(-1)?.request?.control === change.request?.control) change.continues = Boolean(this.#changes.pop()?.continues);
     this.#changes.push(change);
     $('suggestion').hidden = true;
     this.#applying ??= this.#applyChanges();
@@ -88,13 +139,17 @@ class Lab {
     this.#stopBackground();
     const slowNotice = setInterval(() => setText($('headline'), say.simulating), 400);
     for (let next; (next = this.#changes.shift());) {
-      const slot = this.editedIndex;
+      const slot = this.editedIndex, { request } = next;
       try {
         if (!next.continues) this.#beforeChoice = shell.slots[slot].scenario;
-        shell.slots[slot] = await shell.loadSlot('scenario' in next.request ? next.request : { ...setupOf(this.#beforeChoice), ...next.request });
-        shell.showError('');
+        if (request) {
+          shell.slots[slot] = await shell.loadSlot('scenario' in request ? request : { ...setupOf(this.#beforeChoice), ...request });
+          if (this.#isPair && slot === 0) this.#endPair();
+          shell.showError('');
+        }
         next.onApplied?.();
-        this.#tried.select((shell.slots[slot] ?? this.edited).scenario, next.continues);
+        await this.#followBaseline();
+        this.#tried.select((request && shell.slots[slot] || this.edited).scenario, next.continues);
         if (this.#changes.length) await this.#showResults(false);
       } catch (error) {
         shell.showError(`${next.failure} ${/** @type {Error} */ (error).message}`);
@@ -116,9 +171,9 @@ class Lab {
 
   /** A row from a link may be no scenario. */
   async #showTried() {
-    await this.#tried.show(shell.slots).catch(() => {
+    await this.#tried.show(this.#answered).catch(() => {
       for (const row of this.#tried.rows) if (!row.time) this.#tried.remove(row);
-      return this.#tried.show(shell.slots);
+      return this.#tried.show(this.#answered);
     });
   }
 
@@ -134,8 +189,9 @@ class Lab {
   }
 
   #saveAddress() {
-    const { address, slots } = shell, { rows } = this.#tried, { baseline, undone, rival } = slots[0].scenario;
-    const values = { scenario: slots[0].scenario.link, compare: slots[1]?.scenario.link, axis: curveView.axis, question: curveView.question,
+    const { address, slots } = shell, { rows } = this.#tried, [first, second] = this.#isPair ? slots.slice(-1) : slots;
+    const { baseline, undone, rival } = first.scenario;
+    const values = { scenario: first.scenario.link, compare: second?.scenario.link, pair: this.#isPair ? '1' : '', axis: curveView.axis, question: curveView.question,
       baseline, undone, rival, before: '', price: priceView.isOpen ? '1' : '', trained: slots.some(slot => slot.effort === 'train') ? '1' : '',
       why: $('calculation').hidden ? '' : '1', details: $('details').hidden ? '' : '1', tried: '' };
     if (!$('suggestion').hidden) values.scenario = '';
@@ -155,6 +211,7 @@ class Lab {
     $('progress').hidden = !this.#training;
     $('compare').setAttribute('aria-pressed', String(several));
     $('edited').hidden = !several;
+    $('to-pair').hidden = !several || this.#isPair || !shell.slots[1].scenario.baseline;
     /** @type {HTMLInputElement} */ ($(this.editedIndex ? 'edit-b' : 'edit-a')).checked = true;
   }
 
@@ -169,18 +226,6 @@ class Lab {
     ++this.#generation;
     clearTimeout(this.#refineTimer);
     this.#background.cancel();
-  }
-
-  /** @param {string} [first] the scenario A, if it is not a copy of the one on screen */
-  async #toggleComparison(first) {
-    const other = first && await shell.loadSlot({ scenario: first });
-    while (this.#applying) await this.#applying;
-    if (shell.slots.length > 1) shell.slots.splice(1 - this.editedIndex, 1); else shell.slots.unshift(other || { ...this.edited });
-    for (const slot of shell.slots) if (slot.effort === 'full') slot.effort = 'quick'; // other steps are animated now
-    this.editedIndex = shell.slots.length - 1;
-    $('suggestion').hidden = true;
-    if (first) $('compare').focus(); // the button that was pressed disappears
-    this.#showChange();
   }
 
   async #train() {
@@ -207,7 +252,8 @@ class Lab {
     const due = shell.slots.filter(slot => (effort === 'full' ? slot.effort === 'quick' : slot.scenario.trainable));
     try {
       for (const [i, slot] of due.entries()) {
-        const request = { op: 'run', ...setupOf(slot.scenario), effort, compared: shell.slots.length > 1 };
+        const hasHeadline = this.#answered.length === 1 && slot === this.#answered[0];
+        const request = { op: 'run', ...(hasHeadline ? setupOf(slot.scenario) : { scenario: slot.scenario.link }), effort, compared: shell.slots.length > 1 };
         slot.run = await this.#background.ask(request, done => $('progress').setAttribute('value', String((i + done) / due.length)));
         slot.effort = effort;
         showRuns(true);

@@ -78,8 +78,8 @@ function showRuns(keepsPlace) {
   /** @param {(run: RunAnswer) => string} textOf */
   const paragraphs = textOf => slots.map(({ run }, i) => layoutElement('p', (several && textOf(run) ? `${'AB'[i]}: ` : '') + textOf(run)));
   $('summary').replaceChildren(...paragraphs(run => run.summary));
-  const { offer } = slots[0].run;
-  if (offer && !several) $('summary').children[0].append(' ', Object.assign(layoutElement('button', offer.text), { id: 'offer' }));
+  const { offer } = slots[slots.length - 1].run;
+  if (offer) $('summary').lastElementChild?.append(' ', Object.assign(layoutElement('button', offer.text), { id: 'offer' }));
   $('summary').classList.toggle('provisional', slots.some(slot => slot.effort === 'quick'));
   $('calculation').replaceChildren(...paragraphs(run => run.calculation), ...paragraphs(run => run.extent).map(one => Object.assign(one, { className: 'small' })), $('price-method'));
   if (!keepsPlace || lead.place !== before.place || lead.rounds[index]?.number !== before.rounds[index].number) {

@@ -20,7 +20,7 @@ class TriedList {
 
   /**
    * @param {string[]} links of the rows, without times
-   * @param {(request: Change['request']) => void} onChoose
+   * @param {(request: EditRequest) => void} onChoose
    */
   constructor(links, onChoose) {
     this.rows = links.slice(-TriedList.#mostRows).map(scenario => ({ scenario }));
@@ -57,7 +57,7 @@ class TriedList {
 
   /**
    * Takes the times of the scenarios on screen.
-   * @param {Slot[]} slots
+   * @param {Slot[]} slots one, which is compared with its baseline, or A and B
    * @returns {Promise<void>} after the headline and the rows are shown
    */
   async show(slots) {
@@ -73,7 +73,7 @@ class TriedList {
     const answer = await shell.engine.ask({ op: 'tried', rows, shown: { ...own.at(-1), ...setupOf(slots[slots.length - 1].scenario) }, baseline: this.baseline, compared: several });
     this.#headline.show(answer, !several);
     setText($('tried-caption'), answer.caption);
-    $('compare-two').hidden = several || !this.baseline;
+    $('compare-two').hidden = shell.slots.length > 1 || !this.baseline;
     const list = $('tried-rows'), focused = [...list.children].findIndex(row => row === document.activeElement);
     list.replaceChildren(...answer.rows.map((texts, i) => this.#rowElement(shownRows[i], texts, own)));
     /** @type {HTMLElement | undefined} */ (list.children[focused])?.focus();
@@ -90,7 +90,8 @@ class TriedList {
     const button = layoutElement('button', ''), letter = own.length > 1 && own.includes(row) ? `${'AB'[own.lastIndexOf(row)]}: ` : '';
     button.append(layoutElement('span', letter + name), layoutElement('span', time), layoutBar('tried', bar.map(() => ['']), bar));
     button.setAttribute('aria-pressed', String(own.includes(row)));
-    button.onclick = () => this.#onChoose({ scenario: row.scenario, choices: row.choices, baseline: row.baseline, undone: row.undone, rival: shell.slots[0].scenario.rival });
+    const { slots } = shell;
+    button.onclick = () => this.#onChoose({ scenario: row.scenario, choices: row.choices, baseline: row.baseline, undone: row.undone, rival: slots[slots.length - 1].scenario.rival });
     return button;
   }
 }

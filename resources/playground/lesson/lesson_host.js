@@ -22,7 +22,7 @@ class LessonHost {
 
   /** @param {Record<string, string>} link a scenario, perhaps with its baseline, to open in the playground */
   open({ scenario, baseline, undone }) {
-    shell.navigate({ lesson: null, compare: null, trained: null, rival: null, scenario, baseline: baseline || null, undone: undone || null });
+    shell.navigate({ lesson: null, compare: null, pair: null, trained: null, rival: null, scenario, baseline: baseline || null, undone: undone || null });
   }
 
   /** @param {number} step the lesson's current page */
