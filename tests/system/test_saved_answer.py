@@ -1,0 +1,148 @@
+#!/usr/bin/env python3
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""A run file keeps its baseline, and every command that reads it gives the answer of the run."""
+
+import html
+import json
+import os
+import re
+import shutil
+import sqlite3
+import subprocess
+import tempfile
+import unittest
+from contextlib import closing
+from pathlib import Path
+from typing import Any
+
+CLI = os.environ["RINGSIDE_CLI"]
+SERVER = "2.66 s per epoch: 2.0× as long as Ring (1.35 s)"
+SHORT = "first-run --set epochs=2"
+DRAWS = (Path(CLI).parent / "ringside-draw").exists()
+
+
+class Case(unittest.TestCase):
+    def setUp(self) -> None:
+        folder = tempfile.TemporaryDirectory()
+        self.addCleanup(folder.cleanup)
+        self.folder = Path(folder.name)
+
+    def cli(self, command: str) -> str:
+        done = subprocess.run([CLI, *command.split()], cwd=self.folder, capture_output=True, text=True, check=False)
+        self.assertEqual(done.returncode, 0, done.stderr)
+        return done.stdout
+
+    def answer(self, command: str) -> list[str]:
+        """The headline and the cause."""
+        return re.findall(r"^(?:result|verdict): (.*)$", self.cli(command), re.MULTILINE)
+
+    def sql(self, name: str, statement: str) -> list[Any]:
+        with closing(sqlite3.connect(self.folder / name)) as database, database:
+            return database.execute(statement).fetchall()
+
+    def page(self, runs: str) -> str:
+        self.cli(f"export {runs} --what page --to page.html")
+        return (self.folder / "page.html").read_text(encoding="utf-8")
+
+    def lede(self, runs: str) -> list[str]:
+        lede = re.findall(r'<div class="lede">(.*?)</div>', self.page(runs))[0]
+        return [html.unescape(re.sub("<b>.*</b> ", "", text)) for text in re.findall("<p>(.*?)</p>", lede)]
+
+    def report(self, runs: str) -> str:
+        """Its first paragraph."""
+        self.cli(f"report {runs} --to report")
+        return html.unescape(re.findall("<p>(.*?)</p>", (self.folder / "report/report.html").read_text("utf-8"))[0])
+
+
+class KeptBaseline(Case):
+    def test_inspect_repeats_the_answer_without_writing(self) -> None:
+        for command in ("simulate", "run"):
+            with self.subTest(command):
+                printed = self.answer(f"{command} {SHORT} --architecture ps --record {command}.ringside")
+                self.assertEqual(printed[0], SERVER)
+                content = (self.folder / f"{command}.ringside").read_bytes()
+                self.assertEqual(self.answer(f"inspect {command}.ringside"), printed)
+                self.assertEqual((self.folder / f"{command}.ringside").read_bytes(), content)
+
+    def test_the_table_has_the_scenario_name_and_time(self) -> None:
+        self.cli(f"simulate {SHORT} --architecture ps --record ps.ringside --json")
+        ((name, scenario, seconds),) = self.sql("ps.ringside", "SELECT name, scenario, time_s FROM baseline")
+        self.assertEqual(name, "Ring")
+        (self.folder / "baseline.json").write_text(scenario)
+        self.assertAlmostEqual(json.loads(self.cli("simulate baseline.json --json"))["whole_epoch_s"], seconds, 4)
+        self.assertEqual(self.sql("ps.ringside", "PRAGMA user_version"), [(3,)])
+        answer = json.loads(self.cli("inspect ps.ringside --json"))["answer"]
+        self.assertEqual((answer["headline"], answer["baseline"]), (SERVER, "Ring"))
+        self.assertAlmostEqual(answer["factor"], 2.66 / 1.35, 1)
+
+    def test_the_baseline_has_the_time_of_choosing_it(self) -> None:
+        for setup, kind in (("vgg-16", "eager-solo"), ("vgg-16", "tree"), ("first-run --set epochs=1", "tree")):
+            with self.subTest(setup=setup, kind=kind):
+                setup = setup.replace("vgg-16", "first-run --model vgg-16")
+                ring = self.answer(f"simulate {setup} --architecture ring")[0].split(" per ")[0]
+                self.assertTrue(self.answer(f"simulate {setup} --architecture {kind}")[0].endswith(f"({ring})"))
+
+    def test_a_damaged_table_is_ignored(self) -> None:
+        self.cli(f"simulate {SHORT} --architecture ps --record ps.ringside")
+        alone = "2.66 s per epoch"
+        for damage, expected in (("DROP TABLE baseline", alone), ("ALTER TABLE baseline DROP COLUMN setup", alone),
+                                 ("UPDATE baseline SET scenario = '{'", alone),
+                                 ("UPDATE baseline SET scenario = x'00ff'", alone),
+                                 ("UPDATE baseline SET setup = scenario", alone),
+                                 ("UPDATE baseline SET time_s = 'soon'", alone),
+                                 ("UPDATE baseline SET time_s = -1, name = '<b>'", SERVER),
+                                 ("UPDATE baseline SET choices = '[1]'", SERVER),
+                                 ("UPDATE baseline SET choices = '{\"setup\": 1, \"baseline\": {}}'", SERVER)):
+            with self.subTest(damage):
+                shutil.copy(self.folder / "ps.ringside", self.folder / "damaged.ringside")
+                self.sql("damaged.ringside", damage)
+                self.assertEqual(self.answer("inspect damaged.ringside")[0], expected)
+
+    def test_of_two_files_the_first_is_the_baseline(self) -> None:
+        self.cli(f"simulate {SHORT} --architecture tree --record tree.ringside")
+        self.cli(f"simulate {SHORT} --architecture ps --record ps.ringside")
+        tree = self.answer("inspect tree.ringside")[0].split(" per ")[0]
+        headline = self.answer("compare tree.ringside ps.ringside")[0]
+        self.assertRegex(headline, rf"^2.66 s per epoch: .* Tree.* \({tree}\)$")
+        self.assertEqual(json.loads(self.cli("compare tree.ringside ps.ringside --json"))["answer"]["headline"], headline)
+        self.assertEqual(self.answer("compare ps.ringside ps.ringside")[0],
+                         "2.66 s per epoch: the same as the first run (2.66 s)")
+        if DRAWS:
+            self.assertIn(headline, self.lede("tree.ringside ps.ringside")[1])
+            self.assertIn(headline, self.report("tree.ringside ps.ringside"))
+
+    def test_a_changed_run_answers_for_its_last_phase(self) -> None:
+        change = '--set changes=[{"at":{"cluster_s":1},"path":"cluster.latency_s","value":0.005}]'
+        printed = self.answer(f"run {SHORT} {change} --record changed.ringside")
+        self.assertEqual(printed[0], self.answer(f"simulate {SHORT} --set latency=5ms")[0])
+        self.assertEqual(self.answer("inspect changed.ringside"), printed)
+
+
+@unittest.skipUnless(DRAWS, "needs ringside-draw")
+class Exports(Case):
+    def test_a_page_and_a_report_begin_with_the_answer(self) -> None:
+        cause = self.answer(f"simulate {SHORT} --architecture ps --record ps.ringside")[1].split(". ")[0]
+        for text in (self.lede("ps.ringside")[0], self.report("ps.ringside")):
+            self.assertTrue(text.startswith(f"{SERVER}. {cause}"), text)
+
+    def test_a_model_that_does_not_fit_says_that_first(self) -> None:
+        self.cli("simulate llama-3-8b --record fits.ringside")
+        self.cli("simulate llama-3-8b --architecture ring --record big.ringside")
+        for text in (self.answer("inspect big.ringside")[0], self.answer("compare fits.ringside big.ringside")[0],
+                     self.lede("big.ringside")[0], self.report("big.ringside")):
+            self.assertRegex(text, "^Out of memory: needs 175 GiB")
+
+    def test_only_an_unchanged_example_keeps_its_description(self) -> None:
+        example = json.loads(self.cli("scenario show first-run"))["notes"]
+        for number, (options, notes) in enumerate((("", example), ("--set workers=8", ""), ("--architecture ps", ""),
+                                                   ("--set workers=8 --set notes=mine", "mine"))):
+            with self.subTest(options):
+                self.cli(f"simulate first-run {options} --record {number}.ringside")
+                ((scenario,),) = self.sql(f"{number}.ringside", "SELECT json FROM scenario")
+                self.assertEqual(json.loads(scenario).get("notes", ""), notes)
+        self.sql("1.ringside", "UPDATE scenario SET json = json_set(json, '$.notes', '" + example.replace("'", "''") + "')")
+        self.assertNotIn(example[:20], self.page("1.ringside"))  # as earlier releases recorded it
+
+
+if __name__ == "__main__":
+    unittest.main()
