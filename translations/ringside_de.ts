@@ -389,14 +389,6 @@
         <translation>Alle Worker teilen sich einen Knoten und nutzen das Netzwerk daher nicht.</translation>
     </message>
     <message>
-        <source>Here each GPU has its own network link, also in the baseline.</source>
-        <translation>Hier hat jede GPU ihren eigenen Netzwerk-Link, auch in der Vergleichsbasis.</translation>
-    </message>
-    <message>
-        <source>The baseline does not overlap communication.</source>
-        <translation>Die Vergleichsbasis überlappt die Kommunikation nicht.</translation>
-    </message>
-    <message>
         <source>The ZeRO-3 estimate is optimistic above %1 GPUs.</source>
         <translation>Über %1 GPUs ist die Schätzung für ZeRO-3 optimistisch.</translation>
     </message>
@@ -419,6 +411,42 @@
     <message>
         <source>Each GPU has its own link here. Summing within each node first would divide the server traffic by %1.</source>
         <translation>Hier hat jede GPU eine eigene Verbindung. Vorheriges Summieren in jedem Knoten würde den Serververkehr durch %1 teilen.</translation>
+    </message>
+    <message>
+        <source>Ringside models %1 without overlap.</source>
+        <translation>Ringside modelliert %1 ohne Überlappung.</translation>
+    </message>
+    <message>
+        <source>Ringside models %1 without overlap, and with one network link per GPU instead of one per %2 GPUs.</source>
+        <translation>Ringside modelliert %1 ohne Überlappung und mit einem Netzwerk-Link je GPU statt je %2 GPUs.</translation>
+    </message>
+    <message>
+        <source>Ringside models %1 with one network link per GPU instead of one per %2 GPUs.</source>
+        <translation>Ringside modelliert %1 mit einem Netzwerk-Link je GPU statt je %2 GPUs.</translation>
+    </message>
+    <message>
+        <source>this setup</source>
+        <translation>dieses Setup</translation>
+    </message>
+    <message>
+        <source>the baseline</source>
+        <translation>die Vergleichsbasis</translation>
+    </message>
+    <message>
+        <source>The time for a batch of %1 is optimistic: it is scaled down from a batch of %2, but small batches use a GPU less efficiently.</source>
+        <translation>Die Zeit für einen Batch von %1 ist optimistisch: Sie ist von %2 heruntergerechnet, doch kleine Batches lasten eine GPU schlechter aus.</translation>
+    </message>
+    <message>
+        <source>Training is assumed to reach %1 of this network&apos;s rate.</source>
+        <translation>Angenommen wird, dass das Training %1 der Rate dieses Netzes erreicht.</translation>
+    </message>
+    <message>
+        <source>This also means %1 instead of %2.</source>
+        <translation>Das bedeutet auch: %1 statt %2.</translation>
+    </message>
+    <message>
+        <source>a batch of %1 per worker</source>
+        <translation>ein Batch von %1 je Worker</translation>
     </message>
 </context>
 <context>
@@ -1131,14 +1159,6 @@
         <translation>Gewinnt, wenn wenige Racks oder Knoten langsam verbunden sind.</translation>
     </message>
     <message>
-        <source>Wins when latency is high.</source>
-        <translation>Gewinnt bei hoher Latenz.</translation>
-    </message>
-    <message>
-        <source>Wins when latency is very high.</source>
-        <translation>Gewinnt bei sehr hoher Latenz.</translation>
-    </message>
-    <message>
         <source>Wins when some workers are slow.</source>
         <translation>Gewinnt, wenn Worker langsam sind.</translation>
     </message>
@@ -1151,20 +1171,40 @@
         <translation>Die Hyperebenen-Regression aus arXiv 1908.04207 auf echten TCP-Verbindungen, mit der kürzesten und der längsten Verzögerung des Artikels. In jedem Schritt wird ein zufälliger von acht Workern verzögert. Jeder Lauf hat 48 statt 768 Schritte, und die Hyperebene hat 256 statt 8.192 Dimensionen.</translation>
     </message>
     <message>
-        <source>Used for large gradients: it sends the fewest bytes possible, all to one neighbour.</source>
-        <translation>Für große Gradienten: Er sendet so wenige Bytes wie möglich, alle an einen Nachbarn.</translation>
-    </message>
-    <message>
-        <source>Wins when the links between nodes are slow.</source>
-        <translation>Gewinnt bei langsamen Verbindungen zwischen den Knoten.</translation>
-    </message>
-    <message>
         <source>Figure 10 of arXiv 1908.04207: in each step, one random worker of eight is delayed. The hyperplane has 256 dimensions instead of 8,192, and we chose a learning rate at which the loss falls for all 48 epochs. The times can be compared with the paper&apos;s, but the losses cannot.</source>
         <translation>Abbildung 10 aus arXiv 1908.04207: In jedem Schritt wird ein zufälliger von acht Workern verzögert. Die Hyperebene hat 256 statt 8.192 Dimensionen, und wir haben eine Lernrate gewählt, bei der der Verlust über alle 48 Epochen sinkt. Die Zeiten lassen sich mit denen des Artikels vergleichen, die Verluste nicht.</translation>
     </message>
     <message>
         <source>Figure 13 of arXiv 1908.04207, with an MLP on small images instead of an LSTM on videos. Compute times vary like video lengths. As in the authors&apos; released code, late gradients are dropped, and every run has the same number of steps.</source>
         <translation>Abbildung 13 aus arXiv 1908.04207, mit einem MLP auf kleinen Bildern statt eines LSTM auf Videos. Die Rechenzeiten schwanken wie Videolängen. Wie im veröffentlichten Code der Autoren werden verspätete Gradienten verworfen, und jeder Lauf hat gleich viele Schritte.</translation>
+    </message>
+    <message>
+        <source>Wins when the network between nodes is slow, because most of its traffic stays within a node.</source>
+        <translation>Gewinnt bei langsamem Netz zwischen den Knoten, weil der meiste Verkehr im Knoten bleibt.</translation>
+    </message>
+    <message>
+        <source>Rings are used because they avoid congestion, which Ringside does not model.</source>
+        <translation>Ringe vermeiden Stau im Netz, den Ringside nicht modelliert.</translation>
+    </message>
+    <message>
+        <source>Wins when activations fill the memory, with large batches or long sequences.</source>
+        <translation>Gewinnt, wenn Aktivierungen den Speicher füllen: bei großen Batches oder langen Sequenzen.</translation>
+    </message>
+    <message>
+        <source>Used for large gradients: a worker sends less than twice the gradient, all to one neighbour.</source>
+        <translation>Für große Gradienten: Ein Worker sendet weniger als den doppelten Gradienten, alles an einen Nachbarn.</translation>
+    </message>
+    <message>
+        <source>Used with spare machines or sparse models. This server does not overlap push and pull, so it wins only when latency dominates.</source>
+        <translation>Für freie Rechner oder dünn besetzte Modelle. Dieser Server überlappt Push und Pull nicht und gewinnt daher nur, wenn die Latenz überwiegt.</translation>
+    </message>
+    <message>
+        <source>Wins when latency dominates, with many workers or small gradients.</source>
+        <translation>Gewinnt, wenn die Latenz überwiegt: bei vielen Workern oder kleinen Gradienten.</translation>
+    </message>
+    <message>
+        <source>Wins when latency dominates, with small gradients.</source>
+        <translation>Gewinnt, wenn die Latenz überwiegt: bei kleinen Gradienten.</translation>
     </message>
 </context>
 <context>
@@ -2319,10 +2359,6 @@
         <translation>Tensor-Allreduces kosten %1</translation>
     </message>
     <message>
-        <source>communication adds %1</source>
-        <translation>Kommunikation kostet %1</translation>
-    </message>
-    <message>
         <source>slow workers add %1</source>
         <translation>langsame Worker kosten %1</translation>
     </message>
@@ -2427,16 +2463,8 @@
         <translation>das Rechnen verdeckt die ganzen %1 Kommunikation pro Schritt</translation>
     </message>
     <message>
-        <source>in the baseline, computation hides all %1 of communication per step</source>
-        <translation>bei der Vergleichsbasis verdeckt das Rechnen die ganzen %1 Kommunikation pro Schritt</translation>
-    </message>
-    <message>
         <source>computation hides %1 of the %2 of communication per step</source>
         <translation>das Rechnen verdeckt %1 von %2 Kommunikation pro Schritt</translation>
-    </message>
-    <message>
-        <source>in the baseline, computation hides %1 of the %2 of communication per step</source>
-        <translation>bei der Vergleichsbasis verdeckt das Rechnen %1 von %2 Kommunikation pro Schritt</translation>
     </message>
     <message>
         <source>every step</source>
@@ -2453,10 +2481,6 @@
     <message>
         <source>workers take turns on the server&apos;s link, so their own links are the limit</source>
         <translation>die Worker wechseln sich am Server ab, also begrenzen ihre eigenen Verbindungen</translation>
-    </message>
-    <message>
-        <source>nobody waits for %1, and workers take turns on the server&apos;s link</source>
-        <translation>niemand wartet auf %1, und die Worker wechseln sich am Server ab</translation>
     </message>
     <message>
         <source>workers take turns, so the server sends to some while it receives from others</source>
@@ -2483,10 +2507,6 @@
         <translation>ein Server empfängt %1 pro Schritt</translation>
     </message>
     <message>
-        <source>%1, through bandwidth, latency, jitter and packet loss</source>
-        <translation>%1, durch Bandbreite, Latenz, Jitter und Paketverlust</translation>
-    </message>
-    <message>
         <source>no worker is slow, which saves %1 per step</source>
         <translation>kein Worker ist langsam, was %1 pro Schritt spart</translation>
     </message>
@@ -2499,24 +2519,12 @@
         <translation>jeder Worker sendet %1; %2</translation>
     </message>
     <message>
-        <source>GPipe&apos;s forward passes never wait for a gradient to return, so %1</source>
-        <translation>Forward-Passes warten bei GPipe nie auf Gradienten: %1</translation>
-    </message>
-    <message>
-        <source>a worker sends %1 per step instead of %2</source>
-        <translation>ein Worker sendet %1 pro Schritt statt %2</translation>
-    </message>
-    <message>
         <source>a worker sends %1 of activations per step instead of %2 of gradients</source>
         <translation>ein Worker sendet %1 Aktivierungen pro Schritt statt %2 Gradienten</translation>
     </message>
     <message>
         <source>a worker sends %1 of gradients per step instead of %2 of activations</source>
         <translation>ein Worker sendet %1 Gradienten pro Schritt statt %2 Aktivierungen</translation>
-    </message>
-    <message>
-        <source>%1, in %2</source>
-        <translation>%1, in %2</translation>
     </message>
     <message>
         <source>%1 hop instead of %2</source>
@@ -2527,32 +2535,8 @@
         <translation>%1 Hops statt %2</translation>
     </message>
     <message>
-        <source>%1 leave each node per step instead of %2</source>
-        <translation>%1 verlassen pro Schritt jeden Knoten statt %2</translation>
-    </message>
-    <message>
-        <source>%1 leave each rack per step instead of %2</source>
-        <translation>%1 verlassen pro Schritt jedes Rack statt %2</translation>
-    </message>
-    <message>
         <source>%1, but computation hides the difference</source>
         <translation>%1, aber das Rechnen verdeckt den Unterschied</translation>
-    </message>
-    <message>
-        <source>%1, for the same bytes</source>
-        <translation>%1, bei gleich vielen Bytes</translation>
-    </message>
-    <message>
-        <source>%1, although %2</source>
-        <translation>%1, doch %2</translation>
-    </message>
-    <message>
-        <source>%1 (both without overlap)</source>
-        <translation>%1 (beide ohne Überlappung)</translation>
-    </message>
-    <message>
-        <source>%1, because they cross the network between nodes</source>
-        <translation>%1, weil sie über das Netz zwischen den Knoten laufen</translation>
     </message>
     <message>
         <source>waiting for the largest stage adds %1</source>
@@ -2579,20 +2563,8 @@
         <translation>auch bei Gossip erfasst das Warten auf %1 alle Worker</translation>
     </message>
     <message>
-        <source>%1; the bandwidth differs too</source>
-        <translation>%1; auch die Bandbreite ist anders</translation>
-    </message>
-    <message>
         <source>a server returns the weights uncompressed, to each of %1 workers</source>
         <translation>ein Server sendet die Gewichte unkomprimiert an jeden der %1 Worker zurück</translation>
-    </message>
-    <message>
-        <source>a server first receives %1 and then replies, whereas peers send and receive at once</source>
-        <translation>ein Server empfängt erst %1 und antwortet dann, während Peers zugleich senden und empfangen</translation>
-    </message>
-    <message>
-        <source>the chunks are so large that the tree&apos;s levels send one after the other</source>
-        <translation>die Chunks sind so groß, dass die Ebenen des Baums nacheinander senden</translation>
     </message>
     <message>
         <source>%1, but the weights return uncompressed</source>
@@ -2607,32 +2579,8 @@
         <translation>die Worker erreichen den Server zu verschiedenen Zeiten, sodass seine Verbindung seltener ungenutzt ist</translation>
     </message>
     <message>
-        <source>late workers keep computing during the allreduce, so less time is lost to it</source>
-        <translation>späte Worker rechnen während des Allreduce weiter, sodass es weniger Zeit kostet</translation>
-    </message>
-    <message>
-        <source>in the baseline, more workers are late and keep computing during the allreduce, so less time is lost to it</source>
-        <translation>bei der Vergleichsbasis sind mehr Worker spät und rechnen während des Allreduce weiter, sodass es weniger Zeit kostet</translation>
-    </message>
-    <message>
-        <source>a round starts as soon as one worker is ready, whereas the baseline waits for more</source>
-        <translation>eine Runde beginnt, sobald ein Worker fertig ist, während die Vergleichsbasis auf weitere wartet</translation>
-    </message>
-    <message>
         <source>GPipe and 1F1B have the same bubble, but GPipe stores more activations</source>
         <translation>GPipe und 1F1B haben dieselbe Blase, aber GPipe speichert mehr Aktivierungen</translation>
-    </message>
-    <message>
-        <source>making up for the slow workers&apos; missing gradients adds %1</source>
-        <translation>das Nachholen der fehlenden Gradienten langsamer Worker kostet %1</translation>
-    </message>
-    <message>
-        <source>nobody waits for slow workers, but they finish fewer gradients</source>
-        <translation>niemand wartet auf langsame Worker, aber sie liefern weniger Gradienten</translation>
-    </message>
-    <message>
-        <source>nobody waits for %1, but the slowdown costs %2 of the gradients per second</source>
-        <translation>niemand wartet auf %1, aber die Verlangsamung kostet %2 der Gradienten pro Sekunde</translation>
     </message>
     <message>
         <source>%1; waiting for %2 still adds %3</source>
@@ -2643,12 +2591,96 @@
         <translation>%1 pro Schritt bei der Vergleichsbasis und hier fast nichts</translation>
     </message>
     <message>
-        <source>%1, because the other stages keep working meanwhile</source>
-        <translation>%1, weil die anderen Stufen währenddessen weiterarbeiten</translation>
+        <source>only this setup overlaps communication, which hides %1 per step</source>
+        <translation>nur dieses Setup überlappt die Kommunikation, was %1 pro Schritt verdeckt</translation>
     </message>
     <message>
-        <source>nobody waits for %1, and %2</source>
-        <translation>niemand wartet auf %1, und %2</translation>
+        <source>only the baseline overlaps communication, which hides %1 per step</source>
+        <translation>nur die Vergleichsbasis überlappt die Kommunikation, was %1 pro Schritt verdeckt</translation>
+    </message>
+    <message>
+        <source>in the baseline, %1</source>
+        <translation>bei der Vergleichsbasis gilt: %1</translation>
+    </message>
+    <message>
+        <source>overlap costs %1 per step, because each bucket pays the latency again</source>
+        <translation>die Überlappung kostet %1 pro Schritt, weil jeder Bucket die Latenz erneut zahlt</translation>
+    </message>
+    <message>
+        <source>%1, so %2</source>
+        <translation>%1: %2</translation>
+    </message>
+    <message>
+        <source>%1; also, %2</source>
+        <translation>%1; außerdem: %2</translation>
+    </message>
+    <message>
+        <source>%1; on the other hand, %2</source>
+        <translation>%1; andererseits: %2</translation>
+    </message>
+    <message>
+        <source>latency, jitter and packet loss add %1</source>
+        <translation>Latenz, Jitter und Paketverlust kosten %1</translation>
+    </message>
+    <message>
+        <source>latency adds %1</source>
+        <translation>die Latenz kostet %1</translation>
+    </message>
+    <message>
+        <source>transfers add %1</source>
+        <translation>die Übertragung kostet %1</translation>
+    </message>
+    <message>
+        <source>the gradients that slow workers do not finish cost %1</source>
+        <translation>die fehlenden Gradienten langsamer Worker kosten %1</translation>
+    </message>
+    <message>
+        <source>the smaller its slice of a batch, the less efficient a GPU is</source>
+        <translation>je kleiner ihr Anteil am Batch, desto weniger effizient ist eine GPU</translation>
+    </message>
+    <message>
+        <source>the lower the ZeRO stage, the more values each GPU updates</source>
+        <translation>je niedriger die ZeRO-Stufe, desto mehr Werte aktualisiert jede GPU</translation>
+    </message>
+    <message>
+        <source>each layer is split across nodes</source>
+        <translation>jede Schicht ist auf mehrere Knoten verteilt</translation>
+    </message>
+    <message>
+        <source>GPipe&apos;s forward passes never wait for a gradient to return</source>
+        <translation>Forward-Passes warten bei GPipe nie auf Gradienten</translation>
+    </message>
+    <message>
+        <source>with more servers, a worker pulls one shard while it pushes another</source>
+        <translation>mit mehr Servern empfängt ein Worker einen Shard, während er einen anderen sendet</translation>
+    </message>
+    <message>
+        <source>a round starts as soon as one worker is ready</source>
+        <translation>eine Runde beginnt, sobald ein Worker fertig ist</translation>
+    </message>
+    <message>
+        <source>the more the compute times vary, the more communication eager-SGD hides: %1 per step remain, instead of %2</source>
+        <translation>je stärker die Rechenzeiten schwanken, desto mehr Kommunikation verdeckt Eager-SGD: Es bleiben %1 pro Schritt statt %2</translation>
+    </message>
+    <message>
+        <source>with a server, the pull follows the push, whereas peers send and receive at once</source>
+        <translation>beim Server folgt der Pull auf den Push, während Peers zugleich senden und empfangen</translation>
+    </message>
+    <message>
+        <source>a worker sends %1 instead of %2</source>
+        <translation>ein Worker sendet %1 statt %2</translation>
+    </message>
+    <message>
+        <source>%1 leave each node instead of %2</source>
+        <translation>%1 verlassen jeden Knoten statt %2</translation>
+    </message>
+    <message>
+        <source>%1 leave each rack instead of %2</source>
+        <translation>%1 verlassen jedes Rack statt %2</translation>
+    </message>
+    <message>
+        <source>with such large chunks, the tree&apos;s levels send one after the other</source>
+        <translation>bei so großen Chunks senden die Ebenen des Baums nacheinander</translation>
     </message>
 </context>
 <context>
@@ -7590,10 +7622,6 @@
         <translation>Vergleichen</translation>
     </message>
     <message>
-        <source>Keep this scenario as A and change a copy, B</source>
-        <translation>Dieses Szenario als A behalten und eine Kopie B ändern</translation>
-    </message>
-    <message>
         <source>Files and more</source>
         <translation>Dateien und mehr</translation>
     </message>
@@ -7900,6 +7928,14 @@
     <message>
         <source>Save your answers after each lesson. This browser keeps them, but may delete them after a week. The file that you save contains all lessons.</source>
         <translation>Speichern Sie Ihre Antworten nach jeder Lektion. Dieser Browser behält sie, kann sie aber nach einer Woche löschen. Die gespeicherte Datei enthält alle Lektionen.</translation>
+    </message>
+    <message>
+        <source>Play the baseline, A, beside this scenario, B</source>
+        <translation>Die Vergleichsbasis A neben diesem Szenario B abspielen</translation>
+    </message>
+    <message>
+        <source>Setup and baseline</source>
+        <translation>Setup und Vergleichsbasis</translation>
     </message>
 </context>
 <context>
@@ -15549,6 +15585,18 @@ Kein einzelner Worker war Letzter.</translation>
         <source>Weights, gradients and optimizer state take %1, and activations %2.</source>
         <translation>Gewichte, Gradienten und Optimiererzustand brauchen %1, Aktivierungen %2.</translation>
     </message>
+    <message>
+        <source>the first run</source>
+        <translation>der erste Lauf</translation>
+    </message>
+    <message>
+        <source>Memory is tight: %1 of %2 with fused kernels, but %3 without.</source>
+        <translation>Der Speicher ist knapp: %1 von %2 mit fusionierten Kerneln, aber %3 ohne.</translation>
+    </message>
+    <message>
+        <source>%1 for %2 tokens, at %3</source>
+        <translation>%1 für %2 Tokens, bei %3</translation>
+    </message>
 </context>
 <context>
     <name>UnitText</name>
@@ -16177,10 +16225,6 @@ Kein einzelner Worker war Letzter.</translation>
     <message>
         <source>Try %1.</source>
         <translation>Ausprobieren: %1.</translation>
-    </message>
-    <message>
-        <source>Wins only with smaller gradients and high latency.</source>
-        <translation>Gewinnt nur bei kleineren Gradienten und hoher Latenz.</translation>
     </message>
 </context>
 <context>
@@ -16876,6 +16920,18 @@ Fashion-MNIST-Bilder: Zalando SE, MIT-Lizenz.</translation>
         <source>These variants keep their own settings. Ready-made pairs follow your setup.</source>
         <translation>Diese Varianten behalten ihre eigenen Einstellungen. Die Paare unter „Vorlagen“ folgen Ihrem Setup.</translation>
     </message>
+    <message>
+        <source>Change a setting above to compare the new setup with this one, or choose a ready-made pair.</source>
+        <translation>Ändern Sie oben eine Einstellung, um das neue Setup mit diesem zu vergleichen, oder wählen Sie eine Vorlage.</translation>
+    </message>
+    <message>
+        <source>Press Start: this pair needs real processes.</source>
+        <translation>Drücken Sie „Start“: Dieses Paar braucht echte Prozesse.</translation>
+    </message>
+    <message>
+        <source>Nothing starts until the measurement has finished.</source>
+        <translation>Bis zum Ende der Messung startet nichts.</translation>
+    </message>
 </context>
 <context>
     <name>ringside::CompareTab</name>
@@ -16988,6 +17044,14 @@ Fashion-MNIST-Bilder: Zalando SE, MIT-Lizenz.</translation>
     <message>
         <source> %</source>
         <translation> %</translation>
+    </message>
+    <message>
+        <source>Setup and baseline</source>
+        <translation>Setup und Vergleichsbasis</translation>
+    </message>
+    <message>
+        <source>Compares your setup with its baseline again, as the Run tab does</source>
+        <translation>Vergleicht Ihr Setup wieder mit seiner Vergleichsbasis, wie der Tab „Lauf“</translation>
     </message>
 </context>
 <context>
@@ -17609,8 +17673,8 @@ Quadrat: verworfen. Unterstrichen: Ergebnis verworfen. Getönte Spalte: volle Ru
         <translation>Kurve trainieren</translation>
     </message>
     <message>
-        <source>Compares the setup with the other curves, or with the best other layout</source>
-        <translation>Vergleicht das Setup mit den anderen Kurven oder mit dem besten anderen Layout</translation>
+        <source>Compares the setup with its baseline, or else with the other curves or the best other layout</source>
+        <translation>Vergleicht das Setup mit seiner Vergleichsbasis, sonst mit den anderen Kurven oder dem besten anderen Layout</translation>
     </message>
 </context>
 <context>
@@ -21075,6 +21139,10 @@ bei %2</translation>
     <message>
         <source>Global batch</source>
         <translation>Globaler Batch</translation>
+    </message>
+    <message>
+        <source>Fork a run</source>
+        <translation>Lauf abzweigen</translation>
     </message>
 </context>
 <context>
