@@ -2148,8 +2148,8 @@
         <translation>Die Vergleichsbasis erreicht es nicht mit jedem Seed.</translation>
     </message>
     <message>
-        <source>This is only a rough estimate, so it is not compared with the baseline.</source>
-        <translation>Das ist nur eine grobe Schätzung und wird daher nicht verglichen.</translation>
+        <source>A full simulation would take too long, so this rough estimate gives no factor.</source>
+        <translation>Eine volle Simulation dauerte zu lange, daher ergibt diese grobe Schätzung keinen Faktor.</translation>
     </message>
 </context>
 <context>
@@ -2523,10 +2523,6 @@
         <translation>ein Worker sendet %1 Aktivierungen pro Schritt statt %2 Gradienten</translation>
     </message>
     <message>
-        <source>a worker sends %1 of gradients per step instead of %2 of activations</source>
-        <translation>ein Worker sendet %1 Gradienten pro Schritt statt %2 Aktivierungen</translation>
-    </message>
-    <message>
         <source>%1 hop instead of %2</source>
         <translation>%1 Hop statt %2</translation>
     </message>
@@ -2631,18 +2627,6 @@
         <translation>die Übertragung kostet %1</translation>
     </message>
     <message>
-        <source>the gradients that slow workers do not finish cost %1</source>
-        <translation>die fehlenden Gradienten langsamer Worker kosten %1</translation>
-    </message>
-    <message>
-        <source>the smaller its slice of a batch, the less efficient a GPU is</source>
-        <translation>je kleiner ihr Anteil am Batch, desto weniger effizient ist eine GPU</translation>
-    </message>
-    <message>
-        <source>the lower the ZeRO stage, the more values each GPU updates</source>
-        <translation>je niedriger die ZeRO-Stufe, desto mehr Werte aktualisiert jede GPU</translation>
-    </message>
-    <message>
         <source>each layer is split across nodes</source>
         <translation>jede Schicht ist auf mehrere Knoten verteilt</translation>
     </message>
@@ -2657,10 +2641,6 @@
     <message>
         <source>a round starts as soon as one worker is ready</source>
         <translation>eine Runde beginnt, sobald ein Worker fertig ist</translation>
-    </message>
-    <message>
-        <source>the more the compute times vary, the more communication eager-SGD hides: %1 per step remain, instead of %2</source>
-        <translation>je stärker die Rechenzeiten schwanken, desto mehr Kommunikation verdeckt Eager-SGD: Es bleiben %1 pro Schritt statt %2</translation>
     </message>
     <message>
         <source>with a server, the pull follows the push, whereas peers send and receive at once</source>
@@ -2681,6 +2661,34 @@
     <message>
         <source>with such large chunks, the tree&apos;s levels send one after the other</source>
         <translation>bei so großen Chunks senden die Ebenen des Baums nacheinander</translation>
+    </message>
+    <message>
+        <source>%1; some messages travel while %2 still computes</source>
+        <translation>%1; einige Nachrichten überholen %2, der noch rechnet</translation>
+    </message>
+    <message>
+        <source>communication, including jitter and packet loss, adds %1</source>
+        <translation>Kommunikation kostet samt Jitter und Paketverlust %1</translation>
+    </message>
+    <message>
+        <source>each GPU multiplies smaller matrices, and less efficiently</source>
+        <translation>jede GPU multipliziert kleinere Matrizen, und das weniger effizient</translation>
+    </message>
+    <message>
+        <source>sharding leaves each GPU fewer values to sum and update</source>
+        <translation>durch das Sharding summiert und aktualisiert jede GPU weniger Werte</translation>
+    </message>
+    <message>
+        <source>each layer is split across %1 GPUs instead of %2</source>
+        <translation>jede Schicht ist auf %1 GPUs verteilt statt auf %2</translation>
+    </message>
+    <message>
+        <source>late workers compute while others communicate, which shortens the training by %1</source>
+        <translation>späte Worker rechnen, während andere kommunizieren; das verkürzt das Training um %1</translation>
+    </message>
+    <message>
+        <source>slow workers finish fewer gradients, which lengthens the training by %1</source>
+        <translation>langsame Worker liefern weniger Gradienten; das verlängert das Training um %1</translation>
     </message>
 </context>
 <context>

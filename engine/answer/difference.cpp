@@ -51,6 +51,16 @@ bool waitsForNone(const Scenario& scenario) {
         || (updatesOnArrival(settings.kind) && !settings.stalenessBound);
 }
 
+bool isLossy(const Scenario& scenario) {
+    return scenario.cluster.jitterS > 0 || scenario.cluster.loss > 0;
+}
+
+/// Lost packets delay a message and also slow its transfer, so the two parts are then not told
+/// apart.
+bool differInLoss(const Scenario& own, const Scenario& other) {
+    return own.cluster.jitterS != other.cluster.jitterS || own.cluster.loss != other.cluster.loss;
+}
+
 bool isLink(StepPart part) {
     return part == StepPart::Latency || part == StepPart::Transfer;
 }
@@ -72,9 +82,12 @@ public:
         , m_other(other)
         , m_settings(own.scenario.architecture)
         , m_otherSettings(other.scenario.architecture) {
+        // Of two architectures that wait for nobody, neither gains by skipping the same workers.
+        const bool ignoresStragglers = hasOtherKind() && hasSameWorkers() && neitherWaits();
         for (std::size_t index = 0; index < own.parts.size(); ++index)
             if (const auto part = static_cast<StepPart>(index);
-                change(part) * longer() > change(m_main) * longer())
+                change(part) * longer() > change(m_main) * longer()
+                && !(ignoresStragglers && part == StepPart::Stragglers))
                 m_main = part;
     }
 
@@ -108,6 +121,8 @@ public:
 private:
     static QString both() { return tr("%1, and %2"); }
     static QString contrast() { return tr("%1, but %2"); }
+    static QString hence() { return tr("%1, so %2"); }
+    static QString insteadOf() { return tr("%1 instead of %2"); }
     static QString ofSide(bool isOwn, const QString& text) {
         return isOwn || text.isEmpty() ? text : tr("in the baseline, %1").arg(text);
     }
@@ -121,7 +136,6 @@ private:
             .arg(durationText(seconds));
     }
 
-    QString nobodyWaits() const { return tr("nobody waits for %1").arg(slowest(m_own.scenario)); }
     double longer() const { return m_own.seconds - m_other.seconds; }
     bool isWithin(double share) const { return std::abs(longer()) < share * m_other.seconds; }
     bool isTie() const { return isWithin(0.005); }
@@ -140,32 +154,77 @@ private:
         return networkSpeed(m_own.scenario.cluster) == networkSpeed(m_other.scenario.cluster);
     }
 
-    QString mainClause() const {
-        if (const QString text = reason(m_main); !text.isEmpty())
-            return text;
-        if (m_main == StepPart::Stragglers && waitsForNone(m_own.scenario)
-            && waitsForNone(m_other.scenario) && hasSlowWorkers(m_own.scenario))
-            return contrast().arg(nobodyWaits(), amount(m_main));
-        const QString text = quantity(m_main);
-        return text.isEmpty() ? amount(m_main) : tr("%1, so %2").arg(text, amount(m_main));
+    bool neitherWaits() const {
+        return waitsForNone(m_own.scenario) && waitsForNone(m_other.scenario);
+    }
+    QString stepTimes() const {
+        return tr("a step takes %1 instead of %2")
+            .arg(durationText(m_own.seconds), durationText(m_other.seconds));
+    }
+    QString behindSlowWorkers(const QString& text) const {
+        return tr("%1; some messages travel while %2 still computes")
+            .arg(text, slowest(m_own.scenario));
     }
 
-    /// With the second part if that changes by at least a third as much.
-    QString largestParts() const {
+    QString mainClause() const {
+        QString text = reason(m_main);
+        if (text.isEmpty()) {
+            text = quantity(m_main);
+            text = text.isEmpty() ? amount(m_main) : hence().arg(text, amount(m_main));
+        }
+        return m_main == StepPart::Latency && hasHiddenHops() ? behindSlowWorkers(text) : text;
+    }
+
+    /// Whether a constant straggler hides some of the latencies that the hops suggest.
+    bool hasHiddenHops() const {
+        const auto hides = [](const StepProfile& side) {
+            const Scenario& scenario = side.scenario;
+            return hasSlowWorkers(scenario) && rackCount(scenario.cluster) == 1
+                && side.part(StepPart::Latency) < 0.9 * side.hops * scenario.cluster.latencyS;
+        };
+        return hasSameWorkers() && !(hasSameNetwork() ? hops() : hopLatency()).isEmpty()
+            && (hides(m_own) || hides(m_other));
+    }
+
+    /// The part that changes most besides the main one, by at least `least`. A `sign` of 1 or -1
+    /// admits only changes in that direction.
+    std::optional<StepPart> nextPart(double least, double sign = 0) const {
         const bool coversBothLinks = isLink(m_main) && !reason(m_main).isEmpty()
             && reason(StepPart::Latency) == reason(StepPart::Transfer);
-        std::optional<StepPart> second;
+        std::optional<StepPart> next;
         for (std::size_t index = 0; index < m_own.parts.size(); ++index)
             if (const auto part = static_cast<StepPart>(index); part != m_main
-                && !(coversBothLinks && isLink(part))
-                && std::abs(change(part)) > std::abs(second ? change(*second) : change(m_main) / 3))
-                second = part;
+                && !(coversBothLinks && isLink(part)) && change(part) * sign >= 0
+                && std::abs(change(part)) > (next ? std::abs(change(*next)) : least))
+                next = part;
+        return next;
+    }
+
+    /// With the second part if that changes by at least a third as much, and with a third if those
+    /// two alone would favour the other side.
+    QString largestParts() const {
+        const double main = change(m_main);
+        const std::optional<StepPart> second = nextPart(std::abs(main) / 3);
         if (!second)
             return withUnchangedCost(mainClause());
-        const QString text = reason(*second);
-        return (change(*second) * change(m_main) > 0 ? tr("%1; also, %2")
-                                                     : tr("%1; on the other hand, %2"))
-            .arg(mainClause(), text.isEmpty() ? amount(*second) : text);
+        const bool agrees = change(*second) * main > 0;
+        // The same slow workers on both sides only change how much of the communication shows.
+        if (second == StepPart::Stragglers && isLink(m_main) && hasSameWorkers()
+            && whoIsAwaited().isEmpty())
+            return agrees ? mainClause()
+                          : hence().arg(behindSlowWorkers(mainClause()), stepTimes());
+        const auto named = [this](StepPart part) {
+            const QString text = reason(part);
+            return text.isEmpty() ? amount(part) : text;
+        };
+        const QString also = tr("%1; also, %2");
+        if (agrees)
+            return also.arg(mainClause(), named(*second));
+        const std::optional<StepPart> third = std::abs(change(*second)) > std::abs(main)
+            ? nextPart(0, std::copysign(1.0, main))
+            : std::nullopt;
+        return tr("%1; on the other hand, %2")
+            .arg(third ? also.arg(mainClause(), named(*third)) : mainClause(), named(*second));
     }
 
     /// What limits the gain of a faster network.
@@ -186,20 +245,16 @@ private:
         const double own = std::max(0.0, m_own.part(part)),
                      other = std::max(0.0, m_other.part(part));
         if (own + other == 0)
-            return tr("a step takes %1 instead of %2")
-                .arg(durationText(m_own.seconds), durationText(m_other.seconds));
-        const auto isLossy = [](const StepProfile& side) {
-            return side.scenario.cluster.jitterS > 0 || side.scenario.cluster.loss > 0;
-        };
+            return stepTimes();
         const QStringList subjects{tr("computation takes %1"), tr("recomputation adds %1"),
             tr("the pipeline bubble adds %1"), tr("waiting for the largest stage adds %1"),
             tr("server updates add %1"), tr("tensor allreduces add %1"),
-            isLossy(m_own) || isLossy(m_other) ? tr("latency, jitter and packet loss add %1")
-                                               : tr("latency adds %1"),
-            tr("transfers add %1"),
-            waitsForNone(m_own.scenario) && waitsForNone(m_other.scenario)
-                ? tr("the gradients that slow workers do not finish cost %1")
-                : tr("slow workers add %1")};
+            isLossy(m_own.scenario) ? tr("latency, jitter and packet loss add %1")
+                                    : tr("latency adds %1"),
+            differInLoss(m_own.scenario, m_other.scenario)
+                ? tr("communication, including jitter and packet loss, adds %1")
+                : tr("transfers add %1"),
+            tr("slow workers add %1")};
         const QString subject = subjects.value(static_cast<qsizetype>(part));
         const double negligible = 1e-3 * std::abs(own - other);
         if (own <= negligible)
@@ -213,7 +268,7 @@ private:
     /// A clause that explains the change of a part without its time.
     QString reason(StepPart part) const {
         if (part == StepPart::Stragglers)
-            return hasSameWorkers() ? whoIsAwaited() : hiddenByLateWorkers();
+            return hasSameWorkers() ? whoIsAwaited() : unequalPace();
         if (!isLink(part))
             return {};
         if (!hasSameNetwork())
@@ -236,15 +291,20 @@ private:
             const auto slice = [](const Scenario& one) {
                 return 1.0 * microbatchSizeOf(one) / gridOf(one).tensorRanks;
             };
+            const bool isSlower = change(part) > 0;
             return explains(slice(other), slice(own), part)
-                ? tr("the smaller its slice of a batch, the less efficient a GPU is")
+                ? ofSide(isSlower, tr("each GPU multiplies smaller matrices, and less efficiently"))
                 : explains(zeroStageOf(other), zeroStageOf(own), part)
-                ? tr("the lower the ZeRO stage, the more values each GPU updates")
+                ? ofSide(!isSlower, tr("sharding leaves each GPU fewer values to sum and update"))
                 : QString();
         }
-        if (part == StepPart::TensorAllreduces && change(part) > 0
-            && gridOf(own).tensorRanks > own.cluster.gpusPerNode.value_or(own.cluster.workers))
-            return tr("each layer is split across nodes");
+        if (const int ranks = gridOf(own).tensorRanks, others = gridOf(other).tensorRanks;
+            part == StepPart::TensorAllreduces)
+            return change(part) > 0 && ranks > own.cluster.gpusPerNode.value_or(own.cluster.workers)
+                ? tr("each layer is split across nodes")
+                : std::min(ranks, others) > 1 && explains(ranks, others, part)
+                ? tr("each layer is split across %1 GPUs instead of %2").arg(ranks).arg(others)
+                : QString();
         if (!isLink(part) || !hasSameNetwork())
             return {};
         const ArchitectureSettings& faster = cheaper(part).scenario.architecture;
@@ -253,7 +313,6 @@ private:
             && faster.schedule == PipelineSchedule::GPipe && m_own.sentBytes == m_other.sentBytes)
             return tr("GPipe's forward passes never wait for a gradient to return");
         const QString text = part == StepPart::Latency ? hops() : bytes();
-
         if (text.isEmpty() && updatesOnArrival(m_settings.kind) && !hasOtherKind()
             && explains(m_otherSettings.servers, m_settings.servers, part))
             return tr("with more servers, a worker pulls one shard while it pushes another");
@@ -279,9 +338,11 @@ private:
             return tr("%1, at nearly the same time per step").arg(count);
         if (m_main == StepPart::Stragglers && !waitsForAll(m_own.scenario))
             return count;
-        const QString link = m_main == StepPart::Transfer ? serverLink() : QString();
-        return (hasFewer == (longer() > 0) ? contrast() : both())
-            .arg(count, link.isEmpty() ? amount(m_main) : link);
+        QString text = m_main == StepPart::Transfer ? serverLink() : QString();
+        if (text.isEmpty())
+            text = std::abs(change(m_main)) > 1.5 * std::abs(longer()) ? stepTimes()
+                                                                       : amount(m_main);
+        return (hasFewer == (longer() > 0) ? contrast() : both()).arg(count, text);
     }
 
     QString learning() const {
@@ -409,7 +470,7 @@ private:
         if (trigger == Trigger::First && isEager(m_otherSettings.kind) && !waitsForAll(other))
             return tr("a round starts as soon as one worker is ready");
         if (waitsForNone(own))
-            return waitsForNone(other) ? QString() : nobodyWaits();
+            return waitsForNone(other) ? QString() : tr("nobody waits for %1").arg(name);
         if (!waitsForAll(other))
             return {};
         if (trigger == Trigger::Drawn)
@@ -424,18 +485,34 @@ private:
             : QString();
     }
 
-    QString hiddenByLateWorkers() const {
+    /// Other slow workers on each side, where they cost or save time without being waited for.
+    QString unequalPace() const {
         constexpr StepPart part = StepPart::Stragglers;
-        const auto exposed = [](const StepProfile& side) {
-            return durationText(
-                std::max(0.0, side.communication() + std::min(0.0, side.part(part))));
+        constexpr double minShare = 0.005;
+        if (!neitherWaits()
+            && !(isEager(cheaper(part).scenario.architecture.kind)
+                && m_own.part(part) + m_other.part(part) < 0))
+            return {};
+        const auto shareOf = [](const StepProfile& side) {
+            return side.part(part) / (side.seconds - side.part(part));
         };
-        return isEager(cheaper(part).scenario.architecture.kind)
-                && m_own.part(part) + m_other.part(part) < 0
-            ? tr("the more the compute times vary, the more communication eager-SGD hides: %1 per "
-                 "step remain, instead of %2")
-                  .arg(exposed(m_own), exposed(m_other))
-            : QString();
+        const auto effect = [&](const StepProfile& side, const QString& amount) {
+            return (shareOf(side) < 0
+                    ? tr("late workers compute while others communicate, which shortens the "
+                         "training by %1")
+                    : waitsForNone(side.scenario)
+                    ? tr("slow workers finish fewer gradients, which lengthens the training by %1")
+                    : tr("slow workers add %1"))
+                .arg(amount);
+        };
+        const double own = shareOf(m_own), other = shareOf(m_other);
+        const QString ours = shareText(std::abs(own)), theirs = shareText(std::abs(other));
+        if (std::min(std::abs(own), std::abs(other)) < minShare)
+            return std::abs(own) > std::abs(other) ? effect(m_own, ours)
+                                                   : ofSide(false, effect(m_other, theirs));
+        return own * other > 0 ? effect(m_own, insteadOf().arg(ours, theirs))
+                               : QStringLiteral("%1; %2").arg(
+                                   effect(m_own, ours), ofSide(false, effect(m_other, theirs)));
     }
 
     QString compressedPush() const {
@@ -450,7 +527,6 @@ private:
         const ClusterSettings &own = m_own.scenario.cluster, &other = m_other.scenario.cluster;
         return rackCount(own) == 1 && rackCount(other) == 1 && m_own.hops > 1
                 && m_settings == m_otherSettings && !hasLocalSteps(m_settings.kind)
-                && own.jitterS == other.jitterS && own.loss == other.loss
                 && explains(own.latencyS, other.latencyS, StepPart::Latency)
             ? tr("each of a step's %1 hops has %2 of latency instead of %3")
                   .arg(threeDigits(m_own.hops), durationText(own.latencyS),
@@ -507,8 +583,7 @@ private:
             && 8 * central.serverGradients * central.sentBytes
                 < 0.8 * central.seconds * central.scenario.cluster.bandwidthBitsPerS;
         if (own > 0 && other > 0)
-            return hasSpareCapacity ? QString()
-                                    : tr("%1 instead of %2").arg(link(m_own), threeDigits(other));
+            return hasSpareCapacity ? QString() : insteadOf().arg(link(m_own), threeDigits(other));
         if (central.scenario.architecture.compression != Compression::None)
             return tr("a server returns the weights uncompressed, to each of %1 workers")
                 .arg(central.scenario.cluster.workers);
@@ -529,9 +604,10 @@ private:
             || !explains(m_own.sentBytes, m_other.sentBytes, StepPart::Transfer)
             || supports(m_own.scenario, Capability::GpuCosts))
             return {};
-        return (own ? tr("a worker sends %1 of activations per step instead of %2 of gradients")
-                    : tr("a worker sends %1 of gradients per step instead of %2 of activations"))
-            .arg(bytesText(m_own.sentBytes), bytesText(m_other.sentBytes));
+        return ofSide(own,
+            tr("a worker sends %1 of activations per step instead of %2 of gradients")
+                .arg(bytesText((own ? m_own : m_other).sentBytes),
+                    bytesText((own ? m_other : m_own).sentBytes)));
     }
 
     QString hops() const {
@@ -587,15 +663,21 @@ private:
 
 QString differenceClause(
     const ModelInput& own, const ModelInput& other, const AnswerEstimator& estimate) {
+    const auto profile = [&](const ModelInput& input) {
+        StepProfile side(input, estimate);
+        if (differInLoss(own.scenario, other.scenario))
+            side.countLatencyAsTransfer();
+        return side;
+    };
     const bool isOwn = own.scenario.architecture.overlap != Overlap::None;
     if (isOwn == (other.scenario.architecture.overlap != Overlap::None)
         || differOnlyIn("architecture.overlap", own.scenario, other.scenario)
         || globalBatch(own.scenario) != globalBatch(other.scenario))
-        return DifferenceWriter({own, estimate}, {other, estimate}).clause();
+        return DifferenceWriter(profile(own), profile(other)).clause();
     const ModelInput& overlapped = isOwn ? own : other;
     ModelInput plain = overlapped;
     plain.scenario.architecture.overlap = Overlap::None;
-    return DifferenceWriter({isOwn ? plain : own, estimate}, {isOwn ? other : plain, estimate})
+    return DifferenceWriter(profile(isOwn ? plain : own), profile(isOwn ? other : plain))
         .withRemovedOverlap(estimate(plain).stepSeconds - estimate(overlapped).stepSeconds, isOwn);
 }
 

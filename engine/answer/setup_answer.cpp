@@ -32,6 +32,10 @@ struct HeadlineText {
 /// What is compared, which decides the wording. For a rate, more is faster.
 enum class ComparedAs : std::uint8_t { Time, Rate, Amount, Share };
 
+QString aboutTheSameText(const QString& otherName) {
+    return QCoreApplication::translate("Conclusion", "about the same as %1").arg(otherName);
+}
+
 /// Small differences are percentages, because "1.0× as fast" says nothing.
 QString comparisonText(ComparedAs measure, double value, double other, const QString& otherName) {
     const double factor = std::max(other / value, value / other);
@@ -50,7 +54,7 @@ QString comparisonText(ComparedAs measure, double value, double other, const QSt
             ? std::lround(100 * value) - std::lround(100 * other)
             : std::lround(100 * (value / other - 1)));
     if (percent == 0 && (measure == ComparedAs::Share || std::abs(value / other - 1) > 1e-4))
-        return QCoreApplication::translate("Conclusion", "about the same as %1").arg(otherName);
+        return aboutTheSameText(otherName);
     if (percent == 0)
         return HeadlineText::tr("the same as %1").arg(otherName);
     if (measure == ComparedAs::Share)
@@ -109,6 +113,9 @@ QString factorText(const AnswerFacts& facts, WhatIfResult quantity, const Scenar
     if (facts.isTie || (isRandom && own != other && std::abs(own / other - 1) < minDifference))
         return QCoreApplication::translate("Conclusion", "not clearly better or worse than %1")
             .arg(name);
+    if (std::abs(own / other - 1) > 1e-4 // "1 % more" would stand between two equal numbers
+        && resultText(quantity, facts.scenario, own) == resultText(quantity, baseline, other))
+        return aboutTheSameText(name);
     return comparisonText(quantity == WhatIfResult::Efficiency && other < lowEfficiency
             ? Amount
             : measures[static_cast<std::size_t>(quantity)],
@@ -130,7 +137,7 @@ std::optional<QString> whyNoFactor(
         return HeadlineText::tr("The baseline has no result yet, so there is no factor.");
     if (facts.own.isApproximate || facts.other.isApproximate)
         return QCoreApplication::translate("Conclusion",
-            "This is only a rough estimate, so it is not compared with the baseline.");
+            "A full simulation would take too long, so this rough estimate gives no factor.");
     if (quantity == timeQuantity(facts.scenario) && !doSameWork(facts.scenario, baseline.scenario))
         return HeadlineText::tr("The baseline takes %1, but for other work, so there is no factor.")
             .arg(

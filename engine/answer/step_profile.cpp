@@ -115,4 +115,9 @@ StepProfile::StepProfile(const ModelInput& input, const AnswerEstimator& estimat
                                                  : 0;
 }
 
+void StepProfile::countLatencyAsTransfer() {
+    parts[static_cast<std::size_t>(StepPart::Transfer)] = communication();
+    parts[static_cast<std::size_t>(StepPart::Latency)] = 0;
+}
+
 } // namespace ringside

@@ -37,6 +37,7 @@ struct StepProfile {
 
     double part(StepPart which) const { return parts[static_cast<std::size_t>(which)]; }
     double communication() const { return part(StepPart::Latency) + part(StepPart::Transfer); }
+    void countLatencyAsTransfer();
 };
 
 } // namespace ringside

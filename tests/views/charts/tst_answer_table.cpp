@@ -144,14 +144,14 @@ public:
             addStart(QString("step %1 (%2)").arg(++step).arg(text), before, setup, false);
         }
         // These reach the phrases of the cause that no single choice does.
-        for (const char* path : {"2 workers > Peer to peer, sharded",
-                 "VGG-16 > Eager, solo > Ring allreduce",
-                 "8 workers > 100 Mbit/s, 5 ms > overlap within a step",
-                 "Parameter server > architecture.update_s=0.02",
-                 "8 workers > video-like times > Eager, quorum > quorum of 7",
-                 "architecture.compression=top_k > Parameter server",
-                 "Pipeline parallelism > Ring allreduce",
-                 "architecture.piece_bytes=1000000 > Double binary tree"})
+        for (const char* path :
+            {"2 workers > Peer to peer, sharded", "VGG-16 > Eager, solo > Ring allreduce",
+                "8 workers > 100 Mbit/s, 5 ms > overlap within a step",
+                "Parameter server > architecture.update_s=0.02",
+                "8 workers > video-like times > Eager, quorum > quorum of 7",
+                "architecture.compression=top_k > Parameter server",
+                "home Wi-Fi: 50 Mbit/s, 2 ms > Halving-doubling",
+                "architecture.piece_bytes=1000000 > Double binary tree"})
             addPath(path);
     }
 
