@@ -2423,16 +2423,8 @@
         <translation>die anderen warten immer auf %1</translation>
     </message>
     <message>
-        <source>a round waits for a random worker, which is sometimes a slow one</source>
-        <translation>eine Runde wartet auf einen zufälligen Worker, der manchmal langsam ist</translation>
-    </message>
-    <message>
         <source>nobody waits for %1</source>
         <translation>niemand wartet auf %1</translation>
-    </message>
-    <message>
-        <source>a round waits for one random worker, and so only sometimes for %1</source>
-        <translation>eine Runde wartet auf einen zufälligen Worker, also nur manchmal auf %1</translation>
     </message>
     <message>
         <source>a round waits for the first %1 workers, not for %2</source>
@@ -2505,10 +2497,6 @@
     <message>
         <source>a server&apos;s link carries %1 per step</source>
         <translation>ein Server empfängt %1 pro Schritt</translation>
-    </message>
-    <message>
-        <source>no worker is slow, which saves %1 per step</source>
-        <translation>kein Worker ist langsam, was %1 pro Schritt spart</translation>
     </message>
     <message>
         <source>%1; a baseline worker sends %2</source>
@@ -2689,6 +2677,18 @@
     <message>
         <source>slow workers finish fewer gradients, which lengthens the training by %1</source>
         <translation>langsame Worker liefern weniger Gradienten; das verlängert das Training um %1</translation>
+    </message>
+    <message>
+        <source>each GPU multiplies larger matrices, and more efficiently</source>
+        <translation>jede GPU multipliziert größere Matrizen, und das effizienter</translation>
+    </message>
+    <message>
+        <source>with less sharding, each GPU sums and updates more values</source>
+        <translation>mit weniger Sharding summiert und aktualisiert jede GPU mehr Werte</translation>
+    </message>
+    <message>
+        <source>a round waits for one random worker, which is sometimes but not always %1</source>
+        <translation>eine Runde wartet auf einen zufälligen Worker, also manchmal, aber nicht immer auf %1</translation>
     </message>
 </context>
 <context>
@@ -15602,8 +15602,8 @@ Kein einzelner Worker war Letzter.</translation>
         <translation>Der Speicher ist knapp: %1 von %2 mit fusionierten Kerneln, aber %3 ohne.</translation>
     </message>
     <message>
-        <source>%1 for %2 tokens, at %3</source>
-        <translation>%1 für %2 Tokens, bei %3</translation>
+        <source>%1 for %2 tokens (%3)</source>
+        <translation>%1 für %2 Tokens (%3)</translation>
     </message>
 </context>
 <context>
@@ -17681,8 +17681,8 @@ Quadrat: verworfen. Unterstrichen: Ergebnis verworfen. Getönte Spalte: volle Ru
         <translation>Kurve trainieren</translation>
     </message>
     <message>
-        <source>Compares the setup with its baseline, or else with the other curves or the best other layout</source>
-        <translation>Vergleicht das Setup mit seiner Vergleichsbasis, sonst mit den anderen Kurven oder dem besten anderen Layout</translation>
+        <source>Compares the setup with its baseline or the other curves, or with the best other layout</source>
+        <translation>Vergleicht das Setup mit seiner Vergleichsbasis oder den anderen Kurven, oder mit dem besten anderen Layout</translation>
     </message>
 </context>
 <context>

@@ -223,7 +223,11 @@ Scenario ScenarioArgument::load(
 
 Scenario ScenarioArgument::loadWithCode(const ScenarioUse& use, AdaptationStart* from) const {
     const std::vector<std::string> settings = m_table.withLabel(m_settings);
-    const Scenario given = loadUncheckedScenario(m_name, settings, m_table.task());
+    Scenario given = loadUncheckedScenario(m_name, settings, m_table.task());
+    if (architecture().value_or(given.architecture.kind) != given.architecture.kind
+        && isFile(m_name) && isRunFile(m_name))
+        if (const std::optional<StoredBaseline> stored = readBaseline(m_name))
+            given = withOptionsOfBaseline(given, *stored);
     const Scenario start = use.modelled ? onMeasuredMachines(given, m_name) : given;
     const Scenario preset = m_presets.appliedTo(start);
     const ArchitectureKind own = preset.architecture.kind, kind = architecture().value_or(own);

@@ -91,13 +91,6 @@ std::optional<Scenario> validScenario(const ScenarioRequest& request) {
     return std::move(adapted.scenario);
 }
 
-/// They decide only the duration that the answer states, so they never set two setups apart.
-Scenario withTrainingTokensOf(const Scenario& own, Scenario other) {
-    if (own.model.transformer && other.model.transformer)
-        other.model.transformer->trainingTokens = own.model.transformer->trainingTokens;
-    return other;
-}
-
 std::optional<Baseline> baselineOf(
     const std::optional<ScenarioRequest>& request, const ComparedSetup& setup) {
     const std::optional<Scenario> valid = request ? validScenario(*request) : std::nullopt;
@@ -223,6 +216,12 @@ ComparedSetup ComparedSetup::holding(std::optional<ArchitectureKind> rival) cons
 bool changesWorkload(const ScenarioRequest& before, const ScenarioRequest& chosen) {
     const DataSettings &then = before.scenario().data, &now = chosen.scenario().data;
     return before.origin() != chosen.origin() || then.source != now.source || then.path != now.path;
+}
+
+Scenario withTrainingTokensOf(const Scenario& own, Scenario other) {
+    if (own.model.transformer && other.model.transformer)
+        other.model.transformer->trainingTokens = own.model.transformer->trainingTokens;
+    return other;
 }
 
 ComparedSetup afterChoice(const ComparedSetup& before, const ScenarioRequest& chosen) {

@@ -70,4 +70,7 @@ ScenarioRequest setupOfCurves(const ScenarioRequest&);
 /// False if another worker count has changed the layout, the stragglers or the quorum.
 bool continuesAlongWorkers(const Scenario& point, const Scenario& setup);
 
+/// They decide only the duration that the answer states, so they never set two setups apart.
+Scenario withTrainingTokensOf(const Scenario& own, Scenario other);
+
 } // namespace ringside

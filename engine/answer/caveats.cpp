@@ -97,7 +97,7 @@ QStringList sideEffects(const ComparedSetup& setup, const Baseline& baseline) {
             && takesEffect(*setting(path), other))
             add(settingText(path, own, NameStyle::Brief), bareSettingText(path, other));
     if (setup.request.fixedGlobalBatch() > 0 && own.cluster.workers != other.cluster.workers
-        && batchPerWorker(own) != batchPerWorker(other) && !own.model.transformer)
+        && batchPerWorker(own) != batchPerWorker(other) && !supports(own, Capability::GpuCosts))
         add(CaveatText::tr("a batch of %1 per worker").arg(countText(batchPerWorker(own))),
             countText(batchPerWorker(other)));
     return sentences;

@@ -161,6 +161,9 @@ private:
         return tr("a step takes %1 instead of %2")
             .arg(durationText(m_own.seconds), durationText(m_other.seconds));
     }
+    QString withStepTimes(const QString& text) const {
+        return text + QStringLiteral("; ") + stepTimes();
+    }
     QString behindSlowWorkers(const QString& text) const {
         return tr("%1; some messages travel while %2 still computes")
             .arg(text, slowest(m_own.scenario));
@@ -210,9 +213,10 @@ private:
         const bool agrees = change(*second) * main > 0;
         // The same slow workers on both sides only change how much of the communication shows.
         if (second == StepPart::Stragglers && isLink(m_main) && hasSameWorkers()
-            && whoIsAwaited().isEmpty())
-            return agrees ? mainClause()
-                          : hence().arg(behindSlowWorkers(mainClause()), stepTimes());
+            && whoIsAwaited().isEmpty() && (!agrees || neitherWaits()))
+            return agrees || (hasOtherKind() && !reason(m_main).isEmpty())
+                ? mainClause()
+                : withStepTimes(behindSlowWorkers(mainClause()));
         const auto named = [this](StepPart part) {
             const QString text = reason(part);
             return text.isEmpty() ? amount(part) : text;
@@ -235,6 +239,8 @@ private:
             waitsForAll(m_own.scenario) && wait > 0.2 * m_own.seconds)
             return tr("%1; waiting for %2 still adds %3")
                 .arg(text, slowest(m_own.scenario), durationText(wait));
+        if (std::abs(m_other.part(StepPart::Stragglers)) > 0.1 * m_other.seconds)
+            return withStepTimes(text);
         const double compute = m_own.part(StepPart::Compute);
         return differNotably(compute, m_other.part(StepPart::Compute))
             ? text
@@ -292,11 +298,13 @@ private:
                 return 1.0 * microbatchSizeOf(one) / gridOf(one).tensorRanks;
             };
             const bool isSlower = change(part) > 0;
-            return explains(slice(other), slice(own), part)
-                ? ofSide(isSlower, tr("each GPU multiplies smaller matrices, and less efficiently"))
-                : explains(zeroStageOf(other), zeroStageOf(own), part)
-                ? ofSide(!isSlower, tr("sharding leaves each GPU fewer values to sum and update"))
-                : QString();
+            if (explains(slice(other), slice(own), part))
+                return isSlower ? tr("each GPU multiplies smaller matrices, and less efficiently")
+                                : tr("each GPU multiplies larger matrices, and more efficiently");
+            if (explains(zeroStageOf(other), zeroStageOf(own), part))
+                return isSlower ? tr("with less sharding, each GPU sums and updates more values")
+                                : tr("sharding leaves each GPU fewer values to sum and update");
+            return {};
         }
         if (const int ranks = gridOf(own).tensorRanks, others = gridOf(other).tensorRanks;
             part == StepPart::TensorAllreduces)
@@ -362,16 +370,12 @@ private:
             .arg(share(m_own), share(m_other));
     }
 
-    /// Only one side has slow workers, and nothing else differs.
+    /// Only this side has slow workers, and nothing else differs.
     QString addedStragglers() const {
         const Scenario &own = m_own.scenario, &other = m_other.scenario;
-        if (!waitsForAll(own) || hasSlowWorkers(own) == hasSlowWorkers(other)
+        if (!waitsForAll(own) || !hasSlowWorkers(own) || hasSlowWorkers(other)
             || !differOnlyIn("cluster.stragglers", own, other))
             return {};
-        if (hasSlowWorkers(other))
-            return longer() < 0 && !isTie()
-                ? tr("no worker is slow, which saves %1 per step").arg(durationText(-longer()))
-                : QString();
         if (longer() > 0 && !isTie())
             return tr("the others wait for %1, which adds %2 to a step of %3")
                 .arg(slowest(own), durationText(longer()), durationText(m_other.seconds));
@@ -461,11 +465,14 @@ private:
                       .arg(m_settings.quorum)
                       .arg(m_otherSettings.quorum)
                 : QString();
+        const QString drawn
+            = tr("a round waits for one random worker, which is sometimes but not always %1")
+                  .arg(name);
         if (change(StepPart::Stragglers) > 0)
             return waitsForAll(own) && !waitsForAll(other)
                 ? tr("the others always wait for %1").arg(name)
                 : trigger == Trigger::Drawn && !waitsForAll(other)
-                ? tr("a round waits for a random worker, which is sometimes a slow one")
+                ? drawn
                 : ofSide(false, DifferenceWriter(m_other, m_own).whoIsAwaited());
         if (trigger == Trigger::First && isEager(m_otherSettings.kind) && !waitsForAll(other))
             return tr("a round starts as soon as one worker is ready");
@@ -474,8 +481,7 @@ private:
         if (!waitsForAll(other))
             return {};
         if (trigger == Trigger::Drawn)
-            return tr("a round waits for one random worker, and so only sometimes for %1")
-                .arg(name);
+            return drawn;
         if (trigger == Trigger::Quorum && !waitsForAll(own))
             return tr("a round waits for the first %1 workers, not for %2")
                 .arg(m_settings.quorum)

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/answer/price.h"
 
+#include "engine/answer/baseline.h"
 #include "engine/answer/what_if_result.h"
 #include "engine/scenario/adaptation/adaptation.h"
 #include "engine/scenario/adaptation/equal_work.h"
@@ -178,8 +179,7 @@ QString learningMethodText(const PricePair<SeededRuns>& runs, const LearningComp
 
 PricePair<Scenario> withEqualTraining(Scenario baseline, Scenario current) {
     baseline.seed = current.seed;
-    if (baseline.model.transformer && current.model.transformer)
-        baseline.model.transformer->trainingTokens = current.model.transformer->trainingTokens;
+    baseline = withTrainingTokensOf(current, baseline);
     if (supports(current, Capability::Training) && current.training.steps
         && (isEager(baseline.architecture.kind) || isEager(current.architecture.kind)))
         trainWholeEpochs(current, samplesTrained(current));
@@ -276,6 +276,9 @@ QString memoryPriceText(const Scenario& baseline, const Scenario& current) {
     const bool isTransformer = supports(current, Capability::GpuCosts);
     const bool gathersLayers = zeroStageOf(current) == 3 || zeroStageOf(baseline) == 3;
     QStringList sentences;
+    // A preset that does not fit states its published memory, which this would contradict.
+    if (!isTransformer && (memoryExcess(current) || memoryExcess(baseline)))
+        return {};
     if (std::abs(own / other - 1) > notableMemoryChange
         || baseline.training.recompute != current.training.recompute)
         sentences << (isTransformer

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/answer/run_baseline.h"
 
+#include "engine/answer/caveats.h"
+#include "engine/scenario/presets/cluster_links.h"
 #include "engine/scenario/schema/json_text.h"
 #include "engine/scenario/schema/scenario_json.h"
 #include "engine/scenario/workload.h"
@@ -52,7 +54,7 @@ std::optional<ComparedSetup> setupOfChoices(const StoredBaseline& stored) {
 bool isRunOfStoredSetup(const Scenario& run, const StoredBaseline& stored) {
     const Scenario& setup = stored.setup;
     if (run.architecture.kind != setup.architecture.kind || run.seed != setup.seed
-        || run.python != setup.python)
+        || workloadOf(run) != workloadOf(setup))
         return false;
     return stored.isReduced || haveSameSettings(run, setup)
         || (run.cluster.workers == setup.cluster.workers && setupKey(run) == setupKey(setup));
@@ -84,6 +86,19 @@ std::optional<ComparedSetup> restoredSetup(const StoredBaseline& stored, Scenari
     choice.chosen = ScenarioRequest::exactly(stored.scenario);
     ComparedSetup setup(ScenarioRequest::exactly(stored.setup), choice);
     return setup.baseline ? std::optional(std::move(setup)) : std::nullopt;
+}
+
+Scenario withOptionsOfBaseline(Scenario run, const StoredBaseline& stored) {
+    const Scenario& kept = stored.scenario;
+    if (lacksOverlapOf(run, kept))
+        run.architecture.overlap = kept.architecture.overlap;
+    if (lacksNodesOf(run, kept) && networkSpeed(run.cluster) == networkSpeed(kept.cluster)) {
+        run.cluster.gpusPerNode = kept.cluster.gpusPerNode;
+        run.cluster.betweenRacks = kept.cluster.betweenRacks;
+        run.cluster.bandwidthBitsPerS = kept.cluster.bandwidthBitsPerS;
+        run.cluster.latencyS = kept.cluster.latencyS;
+    }
+    return run;
 }
 
 QString smallerStepText(const Scenario& asked, const Scenario& reduced) {

@@ -16,6 +16,10 @@ std::optional<StoredBaseline> baselineToStore(
 /// `settings`. A held rival is no longer held.
 std::optional<ComparedSetup> restoredSetup(const StoredBaseline&, Scenario settings);
 
+/// With the overlap and the multi-GPU nodes that the run's architecture lacked, but its baseline
+/// kept. Only for adapting the result to another architecture.
+Scenario withOptionsOfBaseline(Scenario run, const StoredBaseline&);
+
 /// "The picture shows a smaller cluster, of 128 workers." Empty if a step of both is the same.
 QString smallerStepText(const Scenario& asked, const Scenario& reduced);
 

@@ -103,7 +103,7 @@ QString amountText(WhatIfResult quantity, const Scenario& scenario, double value
 
 /// With random timing, another seed could reverse a small difference.
 QString factorText(const AnswerFacts& facts, WhatIfResult quantity, const Scenario& baseline,
-    const QString& name) {
+    const QString& name, bool comparesDurations) {
     using enum ComparedAs;
     constexpr std::array measures{Time, Time, Rate, Share, Share, Amount, Time};
     constexpr double lowEfficiency = 0.1;
@@ -116,6 +116,8 @@ QString factorText(const AnswerFacts& facts, WhatIfResult quantity, const Scenar
     if (std::abs(own / other - 1) > 1e-4 // "1 % more" would stand between two equal numbers
         && resultText(quantity, facts.scenario, own) == resultText(quantity, baseline, other))
         return aboutTheSameText(name);
+    if (comparesDurations)
+        return comparisonText(Time, 1 / own, 1 / other, name);
     return comparisonText(quantity == WhatIfResult::Efficiency && other < lowEfficiency
             ? Amount
             : measures[static_cast<std::size_t>(quantity)],
@@ -209,18 +211,32 @@ QString tokenCountText(std::int64_t tokens) {
     return countText(tokens);
 }
 
-/// The duration of the whole training comes first where the user has given its tokens.
-QString withTrainingTime(const QString& result, const Scenario& scenario, double tokensPerS) {
-    const std::optional<std::int64_t> tokens = supports(scenario, Capability::GpuCosts)
+std::optional<std::int64_t> trainingTokensOf(const Scenario& scenario, WhatIfResult quantity) {
+    return quantity == WhatIfResult::Throughput && supports(scenario, Capability::GpuCosts)
         ? transformerOf(scenario).trainingTokens
         : std::nullopt;
-    if (!tokens)
-        return result;
+}
 
+QString trainingDurationText(const Scenario& scenario, double tokensPerS) {
     const double stepSeconds = comparedValue(scenario, 1) / tokensPerS;
-    return HeadlineText::tr("%1 for %2 tokens, at %3")
-        .arg(QString::fromStdString(trainingTimeText(scenario, stepSeconds, engineLanguage())),
-            tokenCountText(*tokens), result);
+    return QString::fromStdString(trainingTimeText(scenario, stepSeconds, engineLanguage()));
+}
+
+/// Completes the headline. After the duration of the whole training, "less" would be read as less
+/// time, so durations are compared instead of rates.
+void addFactor(SetupAnswer& answer, const AnswerFacts& facts, WhatIfResult quantity,
+    const Scenario& baseline) {
+    const double own = facts.own.value.value_or(0), other = facts.other.value.value_or(0);
+    const bool hasDurations
+        = trainingTokensOf(facts.scenario, quantity) && trainingTokensOf(baseline, quantity);
+    const QString placeholder = QStringLiteral("\n");
+    const QStringList parts
+        = factorText(facts, quantity, baseline, placeholder, hasDurations).split(u'\n');
+    answer.factor = own / other;
+    answer.lead += QStringLiteral(": ") + parts.value(0);
+    answer.leadEnd = parts.value(1)
+        + QStringLiteral(" (%1)").arg(hasDurations ? trainingDurationText(baseline, other)
+                                                   : resultText(quantity, baseline, other));
 }
 
 SetupAnswer outOfMemory(SetupAnswer answer, const QString& subject, const MemoryExcess& excess) {
@@ -319,8 +335,9 @@ SetupAnswer makeAnswer(const AnswerFacts& given) {
     const double value = *facts.own.value;
     QString result = (facts.own.isApproximate ? QStringLiteral("≈ ") : QString())
         + amountText(quantity, own, value, facts.target);
-    if (quantity == WhatIfResult::Throughput)
-        result = withTrainingTime(result, own, value);
+    if (const std::optional<std::int64_t> tokens = trainingTokensOf(own, quantity))
+        result = HeadlineText::tr("%1 for %2 tokens (%3)")
+                     .arg(trainingDurationText(own, value), tokenCountText(*tokens), result);
     QString memory;
     if (supports(own, Capability::GpuCosts)) {
         const GpuFit fit(own);
@@ -333,14 +350,8 @@ SetupAnswer makeAnswer(const AnswerFacts& given) {
         = answer.baseline ? whyNoFactor(facts, quantity, *answer.baseline) : QString();
     const Scenario* compared = answer.baseline && !obstacle ? &answer.baseline->scenario : nullptr;
     if (compared) {
-        const double other = facts.other.value.value_or(0);
-        const QString placeholder = QStringLiteral("\n");
-        const QStringList parts = factorText(facts, quantity, *compared, placeholder).split(u'\n');
-        answer.factor = value / other;
-        answer.lead += QStringLiteral(": ") + parts.value(0);
-        answer.leadEnd
-            = parts.value(1) + QStringLiteral(" (%1)").arg(resultText(quantity, *compared, other));
-        if (!asksMemory && isLayoutTie(own, *compared, value / other))
+        addFactor(answer, facts, quantity, *compared);
+        if (!asksMemory && isLayoutTie(own, *compared, answer.factor.value_or(1)))
             memory += u' ' + HeadlineText::tr("The difference is within the estimate's error.");
     }
     setCause(answer, given, obstacle.value_or(QString()), memory);

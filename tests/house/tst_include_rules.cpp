@@ -49,7 +49,7 @@ Rules projectRules() {
                     "engine/run", "engine/hosts", "engine/explain", "engine/sweep", "engine/lesson",
                     "engine/table", "engine/data", "engine/import", "engine/python",
                     "engine/script", "engine/assignment", "engine/submissions", "engine/setup",
-                    "engine/words", "views", "app"}},
+                    "engine/words", "engine/answer", "views", "app"}},
             {"CLI/", {"app"}}},
         qtSubsetHeaders()};
     const QRegularExpression depends(R"(ringside_depends\(([^)]*)\))");

@@ -223,7 +223,7 @@ private slots:
     }
 
     void aReducedRunAnswersForItsFullSize() {
-        bench().setup.edit(withSetting(bench().setup.scenario(), "workers=1024"));
+        bench().setup.choose(bench().setup.request().withWorkers(1024));
         finishRun();
         QVERIFY(session().store().scenario().cluster.workers < 1024);
         verifyFile(session().recordPath(), bench().results.answer());

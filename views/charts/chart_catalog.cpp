@@ -359,7 +359,9 @@ std::vector<OfferedChart> offeredCharts(const std::vector<Scenario>& scenarios) 
         const auto applies = [&](const Scenario& one) {
             return (info.kind == ChartKind::StepTimes || info.isWorthOffering(one))
                 && comparesRuns(info.kind, one)
-                && !(info.kind == ChartKind::Accuracy && isRegression(one));
+                && !(info.kind == ChartKind::Accuracy && isRegression(one))
+                && !(info.kind == ChartKind::EpochHistory && one.training.steps
+                    && !supports(one, Capability::Training));
         };
         const bool overSteps
             = info.kind == ChartKind::StepTimes || info.kind == ChartKind::EpochHistory;

@@ -34,8 +34,8 @@ ExploreFooter::ExploreFooter()
     connect(m_train, &QPushButton::clicked, this, &ExploreFooter::trainingToggled);
     row->addWidget(m_train);
     auto* compare = new QPushButton(tr("Compare"));
-    compare->setToolTip(tr("Compares the setup with its baseline, or else with the other curves or "
-                           "the best other layout"));
+    compare->setToolTip(tr(
+        "Compares the setup with its baseline or the other curves, or with the best other layout"));
     connect(compare, &QPushButton::clicked, this, &ExploreFooter::compareWanted);
     row->addWidget(compare);
 }

@@ -146,13 +146,13 @@ void ExploreWindow::compare(const Scenario& other) {
     emit compareWanted({{}, variant});
 }
 
-/// The baseline. Without one, the best other layout, or else the curves at the cursor.
+/// On the page of layouts the best other one, or else the baseline, or the curves at the cursor.
 void ExploreWindow::compareShown() {
     constexpr std::size_t maxCompared = 4;
-    if (m_model.setup().baseline)
-        return emit pairWanted();
     if (const Layout* rival = shows(Page::Layouts) ? layoutsPage().rival() : nullptr)
         return emit compareWanted({{}, {.layout = rival->setup.scenario}});
+    if (m_model.setup().baseline)
+        return emit pairWanted();
     std::vector<Variant> variants{{}};
     const std::vector<Rival> rivals = rivalsOf(m_model.question(), scenario());
     for (const Rival& rival : std::span(rivals).subspan(1))

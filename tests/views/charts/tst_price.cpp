@@ -108,17 +108,18 @@ private slots:
         }
     }
 
-    void anArchitectureIsComparedWithTheSameOptions() {
-        for (const char* setting : {"compression=top-k", "overlap=within_step"}) {
-            const ScenarioRequest ring = withChosen(ringOfEight(), setting),
-                                  solo = ring.withArchitecture(Kind::EagerSolo);
-            const Baseline baseline
-                = afterChoice(ComparedSetup(ring), solo).baseline.value_or(Baseline());
-            QCOMPARE(baseline.name, "Ring");
-            QVERIFY(
-                baseline.scenario.architecture == ringOfEight().adapted().scenario.architecture);
-            QVERIFY(!afterChoice(ComparedSetup(solo), solo.withArchitecture(Kind::Ring)).baseline);
-        }
+    void aBaselineKeepsItsOverlapAndNamesALostCompression() {
+        const auto baselineOfSolo = [](const ScenarioRequest& ring) {
+            return afterChoice(ComparedSetup(ring), ring.withArchitecture(Kind::EagerSolo))
+                .baseline.value_or(Baseline());
+        };
+        const Baseline plain = baselineOfSolo(withChosen(ringOfEight(), "compression=top-k"));
+        QCOMPARE(plain.name, "Ring, no compression");
+        QVERIFY(plain.scenario.architecture == ringOfEight().adapted().scenario.architecture);
+        const ScenarioRequest overlapped = withChosen(ringOfEight(), "overlap=within_step");
+        QCOMPARE(baselineOfSolo(overlapped).name, "Ring");
+        QVERIFY(
+            haveSameSettings(baselineOfSolo(overlapped).scenario, overlapped.adapted().scenario));
     }
 
     void theTrainingListComparesTheOptimizerOrTheData() {

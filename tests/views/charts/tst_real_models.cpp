@@ -134,8 +134,12 @@ private slots:
             = afterChoice(afterChoice(ComparedSetup(llama), more), more.withEdit(shown, edited));
         // 15e12 tokens at 512 x 8,192 in 4 s.
         QCOMPARE(makeAnswer({setup.scenario, setup.baseline, setup.note, {4.0}, {4.0}}).headline(),
-            "166 days for 15T tokens, at 1,050,000 tokens/s: 2.0× as fast as with 64 workers "
-            "(524,000 tokens/s)");
+            "166 days for 15T tokens (1,050,000 tokens/s): 2.0× as fast as with 64 workers "
+            "(331 days)");
+        // A lower rate must not read as "29 % less".
+        QVERIFY(makeAnswer({setup.scenario, setup.baseline, setup.note, {11.2}, {4.0}})
+                    .headline()
+                    .contains(": 1.4× as long as"));
         QVERIFY(!planPrice(shown, edited).text.contains("updates"));
     }
 

@@ -95,10 +95,10 @@ private slots:
     void offersWinWithAStraggler() {
         QCOMPARE(walk(withStraggler().withArchitecture(ArchitectureKind::EagerSolo)), 15);
     }
-    /// All that suit it but the ring, which is compared with the hierarchical allreduce.
+    /// The techniques against latency lose to a ring that keeps its nodes and its overlap.
     void offersWinForResNet() {
         const ModelList models(first());
-        QCOMPARE(walk(models.choose(static_cast<int>(models.mlpCount()))), 14);
+        QCOMPARE(walk(models.choose(static_cast<int>(models.mlpCount()))), 8);
     }
 
     /// Thakur, Rabenseifner and Gropp (2005): 2 (w - 1), log2 w and 2 log2 w.

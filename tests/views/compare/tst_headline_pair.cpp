@@ -251,7 +251,8 @@ private slots:
         set(R"(faults=[{"at":{"step":70},"node":"worker-2","action":"kill"}])");
         runToTheEnd();
         bench().results.setStep({});
-        QTRY_VERIFY(bench().results.answer().headline().contains("with 4 workers"));
+        QTRY_VERIFY2(bench().results.answer().headline().contains("with 4 workers"),
+            qPrintable(bench().results.answer().headline()));
         select(Tab::Compare);
         verifyHeadline();
         verifyPlays();

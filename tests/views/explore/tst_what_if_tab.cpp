@@ -172,7 +172,7 @@ private slots:
             QCOMPARE(curve.points.rbegin()->first, 1024);
         }
         emit page()->findChild<ExploreFooter*>()->compareWanted();
-        QCOMPARE(m_window.findChild<ComparePage*>()->comparison().entries().back().name,
+        QCOMPARE(m_window.findChild<ComparePage*>()->comparison().entries().front().name,
             "InfiniBand 100 Gbit/s");
     }
 
