@@ -2651,10 +2651,6 @@
         <translation>bei so großen Chunks senden die Ebenen des Baums nacheinander</translation>
     </message>
     <message>
-        <source>%1; some messages travel while %2 still computes</source>
-        <translation>%1; einige Nachrichten überholen %2, der noch rechnet</translation>
-    </message>
-    <message>
         <source>communication, including jitter and packet loss, adds %1</source>
         <translation>Kommunikation kostet samt Jitter und Paketverlust %1</translation>
     </message>
@@ -2689,6 +2685,10 @@
     <message>
         <source>a round waits for one random worker, which is sometimes but not always %1</source>
         <translation>eine Runde wartet auf einen zufälligen Worker, also manchmal, aber nicht immer auf %1</translation>
+    </message>
+    <message>
+        <source>some messages travel while slow workers still compute</source>
+        <translation>einige Nachrichten laufen, während langsame Worker noch rechnen</translation>
     </message>
 </context>
 <context>

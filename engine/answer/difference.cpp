@@ -164,9 +164,8 @@ private:
     QString withStepTimes(const QString& text) const {
         return text + QStringLiteral("; ") + stepTimes();
     }
-    QString behindSlowWorkers(const QString& text) const {
-        return tr("%1; some messages travel while %2 still computes")
-            .arg(text, slowest(m_own.scenario));
+    static QString hiddenMessages() {
+        return tr("some messages travel while slow workers still compute");
     }
 
     QString mainClause() const {
@@ -175,7 +174,9 @@ private:
             text = quantity(m_main);
             text = text.isEmpty() ? amount(m_main) : hence().arg(text, amount(m_main));
         }
-        return m_main == StepPart::Latency && hasHiddenHops() ? behindSlowWorkers(text) : text;
+        return m_main == StepPart::Latency && hasHiddenHops()
+            ? text + QStringLiteral("; ") + hiddenMessages()
+            : text;
     }
 
     /// Whether a constant straggler hides some of the latencies that the hops suggest.
@@ -216,7 +217,7 @@ private:
             && whoIsAwaited().isEmpty() && (!agrees || neitherWaits()))
             return agrees || (hasOtherKind() && !reason(m_main).isEmpty())
                 ? mainClause()
-                : withStepTimes(behindSlowWorkers(mainClause()));
+                : contrast().arg(mainClause(), hence().arg(hiddenMessages(), stepTimes()));
         const auto named = [this](StepPart part) {
             const QString text = reason(part);
             return text.isEmpty() ? amount(part) : text;

@@ -6,6 +6,7 @@
 #include "engine/scenario/schema/json_text.h"
 #include "engine/scenario/schema/scenario_json.h"
 #include "engine/scenario/workload.h"
+#include "engine/setup/adjusted_setup.h"
 #include "engine/words/number_text.h"
 
 #include <QCoreApplication>
@@ -50,11 +51,15 @@ std::optional<ComparedSetup> setupOfChoices(const StoredBaseline& stored) {
     return std::nullopt;
 }
 
+bool canBeSimulated(const Scenario& scenario) {
+    return validate(scenario).empty()
+        || adjustedSetup(ScenarioRequest::exactly(scenario), 1).isValid;
+}
+
 /// A run may be shorter than its setup asks for.
 bool isRunOfStoredSetup(const Scenario& run, const StoredBaseline& stored) {
     const Scenario& setup = stored.setup;
-    if (run.architecture.kind != setup.architecture.kind || run.seed != setup.seed
-        || workloadOf(run) != workloadOf(setup))
+    if (run.architecture.kind != setup.architecture.kind || run.seed != setup.seed)
         return false;
     return stored.isReduced || haveSameSettings(run, setup)
         || (run.cluster.workers == setup.cluster.workers && setupKey(run) == setupKey(setup));
@@ -78,7 +83,8 @@ std::optional<StoredBaseline> baselineToStore(
 
 std::optional<ComparedSetup> restoredSetup(const StoredBaseline& stored, Scenario settings) {
     clearPlans(settings);
-    if (!isRunOfStoredSetup(settings, stored))
+    if (!canBeSimulated(stored.setup) || !canBeSimulated(stored.scenario)
+        || !isRunOfStoredSetup(settings, stored))
         return std::nullopt;
     if (std::optional<ComparedSetup> setup = setupOfChoices(stored))
         return setup;

@@ -7,7 +7,6 @@
 #include "engine/record/schema.h"
 #include "engine/record/sql.h"
 #include "engine/scenario/schema/data_path.h"
-#include "engine/scenario/schema/recorded_scenario.h"
 #include "engine/scenario/schema/scenario_json.h"
 
 #include <sqlite3.h>
@@ -18,8 +17,10 @@ namespace ringside {
 
 namespace {
 
+/// The simulator reduces some scenarios that could not run as they are, so only the fields are
+/// checked.
 Scenario scenarioInColumn(CheckedRow& row, std::string_view column, const std::string& runFile) {
-    Scenario scenario = scenarioOfRecord(row.text(column, longestScenario));
+    Scenario scenario = uncheckedScenario(row.text(column, longestScenario));
     locateRecordedData(scenario.data, runFile);
     return scenario;
 }

@@ -245,10 +245,10 @@ private slots:
     }
 
     void aFaultIsComparedWithThePhaseBefore() {
-        choose("Parameter server; Asynchronous");
+        choose("Eager, solo");
         set("epochs=3");
-        set("architecture.on_death=continue");
         set(R"(faults=[{"at":{"step":70},"node":"worker-2","action":"kill"}])");
+        set("architecture.on_death=continue");
         runToTheEnd();
         bench().results.setStep({});
         QTRY_VERIFY2(bench().results.answer().headline().contains("with 4 workers"),
