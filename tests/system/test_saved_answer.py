@@ -108,7 +108,8 @@ class KeptBaseline(Case):
         tree = self.answer("inspect tree.ringside")[0].split(" per ")[0]
         headline = self.answer("compare tree.ringside ps.ringside")[0]
         self.assertRegex(headline, rf"^2.66 s per epoch: .* Tree.* \({tree}\)$")
-        self.assertEqual(json.loads(self.cli("compare tree.ringside ps.ringside --json"))["answer"]["headline"], headline)
+        printed = json.loads(self.cli("compare tree.ringside ps.ringside --json"))
+        self.assertEqual(printed["answer"]["headline"], headline)
         self.assertEqual(self.answer("compare ps.ringside ps.ringside")[0],
                          "2.66 s per epoch: the same as the first run (2.66 s)")
         if DRAWS:
@@ -144,7 +145,8 @@ class Exports(Case):
                 self.cli(f"simulate first-run {options} --record {number}.ringside")
                 ((scenario,),) = self.sql(f"{number}.ringside", "SELECT json FROM scenario")
                 self.assertEqual(json.loads(scenario).get("notes", ""), notes)
-        self.sql("1.ringside", "UPDATE scenario SET json = json_set(json, '$.notes', '" + example.replace("'", "''") + "')")
+        quoted = example.replace("'", "''")
+        self.sql("1.ringside", f"UPDATE scenario SET json = json_set(json, '$.notes', '{quoted}')")
         self.assertNotIn(example[:20], self.page("1.ringside"))  # as earlier releases recorded it
 
 
