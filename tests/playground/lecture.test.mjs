@@ -94,6 +94,7 @@ for (const screen of [laptop, phone]) test(`the class tutorial answers its five 
   await tab.page.click('#edit-a');
   await tab.setField('seed=2');
   await tab.waitForText('#headline', 'as A: Ring');
+  await tab.setField('seed=1');
   await tab.page.click('#edit-b');
   await tab.choose('#control-training', 'plain SGD');
   await tab.waitForText('#headline', 'as A: Ring, momentum 0.9');

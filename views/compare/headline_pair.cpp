@@ -107,6 +107,8 @@ void PairFollower::applyTo(Comparison::Settings& settings) const {
 }
 
 AnswerModel::Question PairFollower::question(const Comparison& comparison) const {
+    if (!m_pair)
+        return {};
     AnswerModel::Question asked = m_pair->question;
     // The price would take cores from the runs.
     asked.hasPrice = asked.hasPrice && !comparison.running() && !comparison.needsPreview();

@@ -128,8 +128,7 @@ private slots:
     void trainingTokensGiveTheDurationAndKeepTheBaseline() {
         const ScenarioRequest llama = model("Llama 3 8B"), more = llama.withWorkers(128);
         const Scenario shown = more.adapted().scenario;
-        Scenario edited = shown;
-        edited.model.transformer.value().trainingTokens = 15'000'000'000'000;
+        const Scenario edited = withSetting(shown, "tokens=15T");
         const ComparedSetup setup
             = afterChoice(afterChoice(ComparedSetup(llama), more), more.withEdit(shown, edited));
         // 15e12 tokens at 512 x 8,192 in 4 s.
