@@ -5,7 +5,7 @@
  * @typedef {{from: number, to: number, tree: number, mark: number, compressed: number, label: string, bytes: number, slices: number,
  *   start: number, first: number, end: number}} Message
  * @typedef {{x: number, y: number, dx: number, dy: number, length: number}} Lane
- * @typedef {{message: Message, x: number, y: number, dx: number, dy: number, radius: number, travelled: number, count: number}} PlacedMark
+ * @typedef {{message: Message, x: number, y: number, dx: number, dy: number, radius: number, count: number}} PlacedMark
  * @typedef {{paths: Map<number, Lane>, trunks: Lane[], cards: CardPlace[], markScale: number, dotRadius: number,
  *   k: number, twoWay: boolean, mesh: boolean, labels: boolean}} MessageLayout
  * @typedef {{messages: Message[], largest: number, stackHeight: number,
@@ -23,7 +23,7 @@ const laneOf = ({ from, to, tree }) => from * 1024 + to + tree * 1048576;
  * @param {Lane} lane
  * @param {number} distance
  */
-const moveAlong = (mark, { x, y, dx, dy }, distance) => Object.assign(mark, { x: x + dx * distance, y: y + dy * distance, dx, dy, travelled: distance });
+const moveAlong = (mark, { x, y, dx, dy }, distance) => Object.assign(mark, { x: x + dx * distance, y: y + dy * distance, dx, dy });
 
 /**
  * A message crosses its worker's link at full speed, and spends the rest of its time queued on the server's trunk.
@@ -44,7 +44,7 @@ function placeInStar(mark, { lane, position, moving }, { run }, layout) {
   const fromServer = reach + Math.max((1 - fromWorker) * (all - reach - mark.radius), ahead * pitch);
   if (fromServer > trunk.length) { moveAlong(mark, lane, inbound ? all - fromServer : fromServer - trunk.length); return; }
   moveAlong(mark, trunk, trunk.length - fromServer);
-  if (!inbound) Object.assign(mark, { dx: -trunk.dx, dy: -trunk.dy, travelled: fromServer });
+  if (!inbound) Object.assign(mark, { dx: -trunk.dx, dy: -trunk.dy });
   if (layout.twoWay) Object.assign(mark, { x: mark.x + sign * trunk.dy * (mark.radius + 1), y: mark.y - sign * trunk.dx * (mark.radius + 1) });
 }
 
@@ -78,7 +78,7 @@ function marksAt(round, t, layout) {
     if (!lane) continue;
     const position = (t - message.start) / (message.end - message.start);
     const radius = crowd ? layout.dotRadius : (control ? 8 : 16 * (0.8 + 0.2 * Math.min(1, message.bytes / gradientBytes))) * layout.markScale;
-    const mark = { message, x: 0, y: 0, dx: 0, dy: 0, radius, travelled: 0, count: 1 }, inset = Math.min(radius, lane.length / 3);
+    const mark = { message, x: 0, y: 0, dx: 0, dy: 0, radius, count: 1 }, inset = Math.min(radius, lane.length / 3);
     if (layout.trunks.length) placeInStar(mark, { lane, position, moving }, round, layout);
     else moveAlong(mark, lane, inset + (lane.length - 2 * inset) * position);
     const sum = crowd ? bundles.get(lane) : null;
@@ -110,11 +110,11 @@ function paintMessage(pen, { message, x, y, radius }, round, labelled) {
 
 /**
  * @param {Pen} pen
- * @param {{x: number, y: number, dx: number, dy: number, radius: number, travelled: number}} mark
+ * @param {{x: number, y: number, dx: number, dy: number, radius: number}} mark its direction has the length 1, or is none
  */
-function paintTail(pen, { x, y, dx, dy, radius, travelled }) {
-  const length = Math.min(travelled, symbols.tail[0] * radius), half = symbols.tail[1] * radius;
-  if (length > radius) pen.fill(poly([[x - dy * half, y + dx * half], [x + dy * half, y - dx * half], [x - dx * length, y - dy * length]]) + 'z', ink('tail'));
+function paintTip(pen, { x, y, dx, dy, radius }) {
+  const length = symbols.tip[0] * radius, half = symbols.tip[1] * radius;
+  if (dx || dy) pen.fill(poly([[x - dy * half, y + dx * half], [x + dy * half, y - dx * half], [x + dx * length, y + dy * length]]) + 'z', ink('sending'));
 }
 
 /**
@@ -125,7 +125,7 @@ function paintTail(pen, { x, y, dx, dy, radius, travelled }) {
  */
 function paintMarks(pen, round, t, layout) {
   const { marks, crowd } = marksAt(round, t, layout);
-  if (marks.length <= 64) for (const mark of marks) if (mark.message.mark !== TRIANGLE) paintTail(pen, mark);
+  if (marks.length <= 64) for (const mark of marks) if (mark.message.mark !== TRIANGLE) paintTip(pen, mark);
   for (const mark of marks) {
     if (crowd) pen.fill(disc(mark.x, mark.y, mark.radius), ink('sending'));
     else paintMessage(pen, mark, round, layout.labels);

@@ -2,7 +2,7 @@
 // The timed shapes of views/portable/scene/scene.h, as views/portable/page/page_scene.cpp writes them.
 
 /**
- * @typedef {{kind: number, ink: string, rect: number[], moved: number[], size: number, text: string, textInk: string, align: number, bold: boolean}} SceneShape
+ * @typedef {{kind: number, ink: string, rect: number[], way: number[], size: number, text: string, textInk: string, align: number, bold: boolean}} SceneShape
  * @typedef {{scenes: number[], run: {scenes: number[][][], layouts: object[], words: string[], unit: number}}} SceneRound
  */
 
@@ -25,7 +25,7 @@ function shapesAt({ run, scenes }, t, layout) {
   for (let i = 0; i < kinds.length; ++i) {
     if (now < begins[i] || (lengths[i] >= 0 && now >= begins[i] + lengths[i])) continue;
     const done = (now - begins[i]) / lengths[i], rect = [x[i] + done * dx[i], y[i] + done * dy[i], w[i] + done * dw[i], h[i]].map(value => value / 4);
-    shapes.push({ kind: kinds[i], ink: symbols.inks[inkNumbers[i]], rect, moved: [done * dx[i] / 4, done * dy[i] / 4], size: sizes[i] / 4,
+    shapes.push({ kind: kinds[i], ink: symbols.inks[inkNumbers[i]], rect, way: [dx[i], dy[i]], size: sizes[i] / 4,
       text: run.words[texts[i]], textInk: symbols.inks[textInks[i]], align: aligns[i], bold: bolds[i] > 0 });
   }
   return shapes;
@@ -42,9 +42,9 @@ function paintShape(pen, shape) {
   else if (kind === OUTLINE_SHAPE) pen.stroke(box(x + size / 2, y + size / 2, w - size, h - size), own, size);
   else if (kind === LINE_SHAPE) pen.stroke(line(x, y, x + w, y + h), own, size);
   else if (kind >= TILE_SHAPE) {
-    const travelled = Math.hypot(...shape.moved), [dx, dy] = shape.moved.map(value => value / travelled);
-    paintTail(pen, { x: x + w / 2, y: y + h / 2, dx, dy, radius: Math.min(w, h) / 2, travelled });
+    const [dx, dy] = shape.way.map(value => value / Math.hypot(...shape.way) || 0), half = Math.min(w, h) / 2;
     pen.fill(box(x - 1, y - 1, w + 2, h + 2, radius + 1), ink('panel'));
+    paintTip(pen, { x: x + w / 2 + dx * (w / 2 - half), y: y + h / 2 + dy * (h / 2 - half), dx, dy, radius: half });
     pen.fill(box(x, y, w, h, radius), own);
   }
   if (shape.text) pen.text(shape.text, x + w * (align + 1) / 2, y + h / 2, size, ink(shape.textInk), shape.bold, ['start', 'center', 'end'][align + 1]);

@@ -15,7 +15,6 @@ void moveAlong(PlacedMark& mark, const QLineF& path, double distance) {
     if (const double length = path.length(); length > 0)
         mark.direction = (path.p2() - path.p1()) / length;
     mark.centre = path.p1() + mark.direction * distance;
-    mark.travelled = distance;
 }
 
 /// A message crosses its worker's link at full speed, and spends the rest of its time queued on the
@@ -42,10 +41,8 @@ void placeInStar(PlacedMark& mark, const StageFrame& frame, const StageLayout& l
         moveAlong(mark, {trunk.p2(), trunk.p1()}, fromServer);
     else
         moveAlong(mark, spoke, fromServer - trunk.length());
-    if (inbound) {
+    if (inbound)
         mark.direction = -mark.direction;
-        mark.travelled = (fromServer <= trunk.length() ? trunk.length() : all) - fromServer;
-    }
     if (layout.twoWay && fromServer <= trunk.length())
         mark.centre += QPointF(mark.direction.y(), -mark.direction.x()) * (mark.radius + 1);
 }
@@ -137,16 +134,22 @@ std::vector<PlacedMark> placeMarks(const StageFrame& frame, const StageLayout& l
     return crowd ? bundled(marks) : marks;
 }
 
-void paintTail(QPainter& painter, const QLineF& track, double radius, const QColor& color) {
-    const double length = track.length();
-    if (length <= radius)
+void paintTip(
+    QPainter& painter, const QRectF& mark, const QPointF& direction, const QColor& color) {
+    const double length = std::hypot(direction.x(), direction.y());
+    if (length <= 0)
         return;
-    const QPointF head = track.p2(), back = (track.p1() - head) / length;
-    const QPointF side = QPointF(-back.y(), back.x()) * tailWidth * radius;
+    const double radius = std::min(mark.width(), mark.height()) / 2;
+    const QPointF ahead = direction / length,
+                  side = QPointF(-ahead.y(), ahead.x()) * tipWidth * radius;
+    // A long mark has its tip at the front end.
+    const QPointF base = mark.center()
+        + QPointF(
+            ahead.x() * (mark.width() / 2 - radius), ahead.y() * (mark.height() / 2 - radius));
     painter.setPen(Qt::NoPen);
     painter.setBrush(color);
     painter.drawConvexPolygon(
-        QPolygonF({head + side, head - side, head + back * std::min(length, tailLength * radius)}));
+        QPolygonF({base + side, base - side, base + ahead * tipLength * radius}));
 }
 
 void paintMarks(QPainter& painter, const StageStyle& style, const StageFrame& frame,
@@ -154,11 +157,10 @@ void paintMarks(QPainter& painter, const StageStyle& style, const StageFrame& fr
     const bool crowd = isCrowd(frame, layout);
     painter.setFont(style.font);
     const std::vector<PlacedMark> marks = placeMarks(frame, layout);
-    if (constexpr std::size_t maxTails = 64; marks.size() <= maxTails)
+    if (constexpr std::size_t maxTips = 64; marks.size() <= maxTips)
         for (const PlacedMark& mark : marks)
             if (mark.message->mark != Mark::Triangle)
-                paintTail(painter, {mark.centre - mark.direction * mark.travelled, mark.centre},
-                    mark.radius, style.color(Ink::Tail));
+                paintTip(painter, mark.box(), mark.direction, style.color(Ink::Sending));
     for (const PlacedMark& mark : marks) {
         if (crowd) {
             painter.setPen(Qt::NoPen);

@@ -15,7 +15,6 @@ struct PlacedMark {
     double radius = 0; ///< half its height
     double width = 1; ///< relative to its height
     int count = 1;
-    double travelled = 0; ///< along its current line, which limits its tail
 
     QRectF box() const {
         return {centre - QPointF(width, 1) * radius, centre + QPointF(width, 1) * radius};
@@ -28,7 +27,7 @@ bool isCrowd(const StageFrame&, const StageLayout&);
 std::vector<PlacedMark> placeMarks(const StageFrame&, const StageLayout&);
 /// Paint the cards afterwards, so that no mark hides one.
 void paintMarks(QPainter&, const StageStyle&, const StageFrame&, const StageLayout&);
-/// The tail of a message that has moved along `track`.
-void paintTail(QPainter&, const QLineF& track, double radius, const QColor&);
+/// Points in the `direction` of a message, which may have any length. Paint the mark afterwards.
+void paintTip(QPainter&, const QRectF& mark, const QPointF& direction, const QColor&);
 
 } // namespace ringside

@@ -41,9 +41,10 @@ public:
             return m_painter.drawLine(rect.topLeft(), rect.bottomRight());
         case SceneShape::Kind::Tile:
         case SceneShape::Kind::Pill:
-            paintTail(m_painter, {shape.rect.center(), rect.center()},
-                std::min(rect.width(), rect.height()) / 2, color(Ink::Tail));
             paintMark(rect.adjusted(-1, -1, 1, 1), shape.kind, Ink::Panel);
+            paintTip(m_painter, rect,
+                shape.endRect.value_or(shape.rect).center() - shape.rect.center(),
+                color(shape.ink));
             paintMark(rect, shape.kind, shape.ink);
             break;
         case SceneShape::Kind::Text:

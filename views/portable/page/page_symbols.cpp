@@ -50,7 +50,7 @@ nlohmann::json sharedSymbols() {
         {"weights", symbolData(squareMessageSymbol({}))},
         {"compressed", symbolData(compressedMessageSymbol(0))},
         {"freshAndStale", symbolData(contributionSymbol(Contribution::Fresh, 1))},
-        {"tail", {tailLength, tailWidth}}, {"maxCountedSum", maxCountedSum}};
+        {"tip", {tipLength, tipWidth}}, {"maxCountedSum", maxCountedSum}};
     const RoundMetrics& round = roundMetrics;
     all["round"] = {{"outer", round.outer}, {"inner", round.inner}, {"thinInner", round.thinInner},
         {"gap", round.gap}, {"name", round.name}, {"note", round.note}, {"icon", round.icon},

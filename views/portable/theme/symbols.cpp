@@ -121,8 +121,6 @@ QColor colorOf(Ink ink, const Theme& theme) {
         return QColor(theme.dark ? 0x8593A5 : 0x7C8CA1);
     case Ink::Forward:
         return QColor(theme.dark ? 0x5E6875 : 0x94A1B2);
-    case Ink::Tail:
-        return theme.soft(theme.sending, 0.6);
     case Ink::SendingCard: // as bright as Computing, so that a change between the two is no flash
         return QColor(theme.dark ? 0x112F52 : 0xD4EAFF);
     case Ink::FirstSum:

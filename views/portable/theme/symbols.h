@@ -31,15 +31,14 @@ enum class Ink : std::uint8_t {
     Stale,
     Neutral, ///< progress, and what a node owns
     Forward, ///< a stronger shade of Computing, for the forward passes of a schedule
-    Tail, ///< of a message
     SendingCard, ///< a tint of Sending, so that messages are the strongest marks
     FirstSum, ///< the shades of a sum; see sumInk()
     CompleteSum = FirstSum + 7
 };
-inline constexpr std::array<std::string_view, 27> inkNames{"text", "secondary", "panel", "link",
+inline constexpr std::array<std::string_view, 26> inkNames{"text", "secondary", "panel", "link",
     "computing", "on-computing", "sending", "on-sending", "waiting", "on-waiting", "inactive",
-    "on-inactive", "straggler", "on-straggler", "stale", "neutral", "forward", "tail",
-    "sending-card", "sum-0", "sum-1", "sum-2", "sum-3", "sum-4", "sum-5", "sum-6", "sum-7"};
+    "on-inactive", "straggler", "on-straggler", "stale", "neutral", "forward", "sending-card",
+    "sum-0", "sum-1", "sum-2", "sum-3", "sum-4", "sum-5", "sum-6", "sum-7"};
 
 QColor colorOf(Ink, const Theme&);
 /// The shade of a sum of `count` out of `all` gradients. Only a complete sum has the strongest.
@@ -101,8 +100,9 @@ Symbol sumScaleSymbol(int all);
 /// Messages are round, except for weights and activations.
 Symbol roundMessageSymbol(const QString& label);
 Symbol squareMessageSymbol(const QString& label);
-/// The greatest length and the half width of a message's tail, in radii of the message.
-inline constexpr double tailLength = 4.5, tailWidth = 0.62;
+/// The tip that points where a message goes, in radii of the message: how far it reaches from the
+/// centre, and its half width there.
+inline constexpr double tipLength = 2.1, tipWidth = 1.1;
 Symbol controlMessageSymbol();
 /// `share` of the full size, inside an outline of that size.
 Symbol compressedMessageSymbol(double share);
