@@ -15,22 +15,6 @@ namespace ringside {
 
 namespace {
 
-/// The slope of the formula where latency dominates.
-double hopsInARow(ModelInput input) {
-    input.scenario.architecture.overlap = Overlap::None;
-    if (isEager(input.scenario.architecture.kind)) // its activation is no hop of the allreduce
-        input.scenario.architecture.kind
-            = input.scenario.architecture.collective == Collective::Ring
-            ? ArchitectureKind::Ring
-            : ArchitectureKind::RecursiveDoubling;
-    const auto stepAt = [&input](double latency) {
-        input.scenario.cluster.latencyS = input.scenario.cluster.betweenRacks.latencyS = latency;
-        return formulaEstimate(input).stepSeconds;
-    };
-    constexpr double latency = 1000;
-    return std::round((stepAt(2 * latency) - stepAt(latency)) / latency);
-}
-
 /// Keeps the latency, jitter and packet loss.
 Scenario withUnlimitedBandwidth(Scenario scenario) {
     const ClusterSettings free = withFreeLinks(scenario).cluster;
@@ -95,6 +79,26 @@ decltype(StepProfile::parts) stepParts(const ModelInput& input, const AnswerEsti
 
 } // namespace
 
+/// The slope of the formula where latency dominates.
+double hopsInARow(ModelInput input) {
+    if (hasFeature(executedKind(input.scenario), HasStages)
+        || supports(input.scenario, Capability::GpuCosts))
+        return 0;
+    input = modelInput(withoutStragglers(input.scenario), input.samples, 0);
+    input.scenario.architecture.overlap = Overlap::None;
+    if (isEager(input.scenario.architecture.kind)) // its activation is no hop of the allreduce
+        input.scenario.architecture.kind
+            = input.scenario.architecture.collective == Collective::Ring
+            ? ArchitectureKind::Ring
+            : ArchitectureKind::RecursiveDoubling;
+    const auto stepAt = [&input](double latency) {
+        input.scenario.cluster.latencyS = input.scenario.cluster.betweenRacks.latencyS = latency;
+        return formulaEstimate(input).stepSeconds;
+    };
+    constexpr double latency = 1000;
+    return std::round((stepAt(2 * latency) - stepAt(latency)) / latency);
+}
+
 StepProfile::StepProfile(const ModelInput& input, const AnswerEstimator& estimate)
     : scenario(input.scenario)
     , seconds(estimate(input).stepSeconds)
@@ -103,8 +107,7 @@ StepProfile::StepProfile(const ModelInput& input, const AnswerEstimator& estimat
     const ModelInput even = modelInput(withoutStragglers(scenario), input.samples, 0);
     sentBytes = formulaEstimate(even).formula.bytesPerStepWorker;
     const ArchitectureKind kind = executedKind(scenario);
-    if (!hasFeature(kind, HasStages) && !supports(scenario, Capability::GpuCosts))
-        hops = hopsInARow(even);
+    hops = hopsInARow(input);
     if (hasServers(kind))
         serverGradients = 1.0 * scenario.cluster.workers / serverCount(scenario);
     if (const int racks = rackCount(scenario.cluster);

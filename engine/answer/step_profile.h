@@ -20,6 +20,9 @@ enum class StepPart : std::uint8_t {
     Stragglers
 };
 
+/// The latencies in a row of one step, without overlap. 0 for a pipeline or a transformer.
+double hopsInARow(ModelInput);
+
 /// The quantities that decide the time of one step, which processes one global batch.
 struct StepProfile {
     StepProfile(const ModelInput&, const AnswerEstimator&);
@@ -30,7 +33,7 @@ struct StepProfile {
     /// By StepPart. Transfer time disappears with unlimited bandwidth, and latency with links that
     /// take no time at all. The stragglers' part is negative if they hide more time than they cost.
     std::array<double, 9> parts{};
-    double hops = 0; ///< latencies in a row, without overlap
+    double hops = 0; ///< see hopsInARow()
     double sentBytes = 0; ///< per worker
     double serverGradients = 0; ///< that one server receives; 0 without servers
     double uplinkBytes = 0; ///< that a rack sends to others; 0 if that is not known

@@ -2,11 +2,14 @@
 #include "views/charts/worker_panel.h"
 
 #include "engine/words/number_text.h"
+#include "views/charts/chart_run.h"
 #include "views/charts/run_results.h"
 #include "views/playback/lens_player.h"
 #include "views/playback/run_navigator.h"
 #include "views/portable/moment/stage_words.h"
+#include "views/portable/scene/step_bars_scene.h"
 #include "views/session/session.h"
+#include "views/stage/scene_painter.h"
 #include "views/theme/fill_painter.h"
 #include "views/theme/straggler_mark.h"
 #include "views/theme/symbol_painter.h"
@@ -16,6 +19,7 @@
 #include <QKeyEvent>
 #include <QLocale>
 #include <QPainter>
+#include <QToolButton>
 
 #include <algorithm>
 #include <cmath>
@@ -51,6 +55,10 @@ void paintBaselineOutline(QPainter& painter, const QRectF& bar, const Theme& the
     painter.drawRect(QRectF(bar.toRect()).adjusted(0.5, 0.5, -0.5, -0.5));
 }
 
+double barTextSize(const QWidget& panel) {
+    return std::max<double>(minTextPixels, panel.fontInfo().pixelSize());
+}
+
 double medianWait(std::vector<WorkerWait> workers, double WorkerWait::*value) {
     std::ranges::sort(workers, {}, value);
     return (workers[workers.size() / 2].*value + workers[(workers.size() - 1) / 2].*value) / 2;
@@ -69,17 +77,26 @@ struct WorkerPanel::Columns {
 WorkerPanel::WorkerPanel(const RunResults& results, const RunNavigator* navigator)
     : m_results(results)
     , m_navigator(navigator)
-    , m_waits(results) {
+    , m_waits(results)
+    , m_bars(results)
+    , m_switch(new QToolButton(this)) {
     setObjectName(QStringLiteral("panel"));
     setAccessibleName(tr("Waiting and contributions per worker"));
     PaintedAccessible::install(this, {QAccessible::Chart, [this] { return description(); }});
     setFocusPolicy(Qt::TabFocus);
     setCursor(Qt::PointingHandCursor);
     setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Fixed);
-    connect(&m_waits, &WorkerWaits::changed, this, [this] {
-        if (sizeHint().height() != height())
-            updateGeometry();
-        update();
+    m_switch->setFocusPolicy(Qt::TabFocus);
+    m_switch->setToolTip(tr("Switches between one step of both setups and the rows of workers"));
+    connect(m_switch, &QToolButton::clicked, this, [this] {
+        m_isSwitched = !m_isSwitched;
+        refresh();
+    });
+    connect(&m_waits, &WorkerWaits::changed, this, &WorkerPanel::refresh);
+    connect(&m_bars, &StepBarsModel::changed, this, &WorkerPanel::refresh);
+    connect(navigator->player(), &LensPlayer::momentChanged, this, [this] {
+        if (showsBars())
+            update();
     });
     connect(navigator, &RunNavigator::begun, this, [this] {
         m_contributions = {};
@@ -89,6 +106,29 @@ WorkerPanel::WorkerPanel(const RunResults& results, const RunNavigator* navigato
     connect(navigator, &RunNavigator::rowsArrived, this,
         [this](const RunBatch& batch) { m_contributions.add(batch); });
     connect(navigator->player(), &LensPlayer::sliceChanged, this, [this] { update(); });
+    refresh();
+}
+
+void WorkerPanel::refresh() {
+    if (m_bars.isAvailable() && std::exchange(m_prefersBars, m_bars.isPreferred()) != m_prefersBars)
+        m_isSwitched = false;
+    m_switch->setVisible(m_bars.isAvailable());
+    m_switch->setText(QStringLiteral("⇄ ") + (showsBars() ? tr("Workers") : tr("One step")));
+    m_switch->setAccessibleName(showsBars() ? tr("Show the workers") : tr("Show one step"));
+    placeSwitch();
+    if (sizeHint().height() != height())
+        updateGeometry();
+    update();
+}
+
+void WorkerPanel::placeSwitch() {
+    m_switch->resize(m_switch->sizeHint().width(), qRound(workerTextLine * fontInfo().pixelSize()));
+    m_switch->move(width() - m_switch->width(), 0);
+}
+
+void WorkerPanel::resizeEvent(QResizeEvent* event) {
+    QFrame::resizeEvent(event);
+    placeSwitch();
 }
 
 void WorkerPanel::setTheme(const Theme& theme) {
@@ -111,6 +151,10 @@ int WorkerPanel::rowCount() const {
 
 QSize WorkerPanel::sizeHint() const {
     const int em = fontInfo().pixelSize();
+    if (const double line = StageScene{.textSize = barTextSize(*this)}.lineHeight(); showsBars())
+        return {10 * em,
+            qRound(std::clamp(
+                1.0 * m_heightLimit, minStepBarsHeight * line, fullStepBarsHeight * line))};
     return {10 * em, qRound((rowCount() * workerRowPitch + 2 * workerTextLine + 0.4) * em)};
 }
 
@@ -185,9 +229,12 @@ QStringList WorkerPanel::waitHeadings() const {
 }
 
 QString WorkerPanel::description() const {
+    QStringList lines;
+    if (showsBars() && bars())
+        lines << stepBarsDescription(*bars());
     if (waits().elapsed <= 0)
-        return m_results.waiting().emptyText;
-    QStringList lines{waitHeadings().front()};
+        return lines.value(0, m_results.waiting().emptyText);
+    lines << waitHeadings().front();
     for (const WorkerWait& row : rows()) {
         QString line = QStringLiteral("%1: %2").arg(
             row.isStraggler ? tr("%1 (straggler)").arg(row.name) : row.name,
@@ -249,6 +296,8 @@ void WorkerPanel::paintHeadings(QPainter& painter, const Columns& at) const {
     painter.setFont(bold);
     painter.setPen(m_theme.text);
     QRectF replay = at.row, training = at.row;
+    if (!m_switch->isHidden())
+        training.setRight(m_switch->x());
     if (at.rounds > 0) {
         replay.setRight(at.marks.right());
         training.setLeft(at.bar.left());
@@ -333,6 +382,38 @@ void WorkerPanel::paintEvent(QPaintEvent* event) {
     QFrame::paintEvent(event);
     QPainter painter(this);
     painter.setRenderHint(QPainter::Antialiasing);
+    if (showsBars())
+        paintBars(painter);
+    else
+        paintRows(painter);
+}
+
+void WorkerPanel::paintBars(QPainter& painter) const {
+    const std::optional<AnswerSide>& baseline = m_results.answer().baseline;
+    if (!bars() || !baseline)
+        return;
+    StepBarsMoment moment;
+    // A reduced run has another step, and the live view has none.
+    const LensPlayer& player = *m_navigator->player();
+    if (m_navigator->isShown() && player.hasSlice() && player.mode() != LensMode::Live
+        && !m_results.tried().illustrated())
+        moment.cursor = cursorOnBar(bars()->back(), player.slice(), player.moment());
+    for (const WorkerWait& worker : waits().workers)
+        if (waits().elapsed > 0)
+            moment.waits.push_back(worker.seconds / waits().elapsed);
+    const double margin = workerMargin * fontInfo().pixelSize();
+    const StepBarsScene picture = stepBarsScene(*bars(), moment,
+        QRectF(rect()).adjusted(margin, 1, -margin, 0), barTextSize(*this), m_switch->width());
+    StageStyle style{m_theme, font()};
+    paintScene(painter, style, picture.scene, {});
+    for (std::size_t side = 0;
+         const SetupColour& colour : {baseline->colour, m_results.answer().own.colour}) {
+        style.theme.text = nameColours(m_theme)(colour);
+        paintScene(painter, style, picture.labels[side++], {});
+    }
+}
+
+void WorkerPanel::paintRows(QPainter& painter) const {
     const std::vector<WorkerWait> shown = rows();
     const Columns at = columns(shown);
     const double pitch = at.row.height(), line = workerTextLine * at.em, top = line + 0.2 * at.em;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "views/charts/step_bars_model.h"
 #include "views/charts/worker_waits.h"
 #include "views/portable/moment/contribution_rows.h"
 #include "views/portable/theme/theme.h"
@@ -11,12 +12,15 @@
 #include <utility>
 #include <vector>
 
+class QToolButton;
+
 namespace ringside {
 
 class RunNavigator;
 
 /// One row per worker, with the time that it has waited and, for eager-SGD, its contributions.
-/// The times follow the training, whereas the contributions follow the animation.
+/// The times follow the training, whereas the contributions follow the animation. Where the
+/// workers are alike, it shows one step of the setup and of its baseline instead.
 class WorkerPanel : public QFrame {
     Q_OBJECT
 public:
@@ -38,6 +42,10 @@ public:
     /// noRank gives the median. A dead worker has none.
     std::optional<RoundMark> mark(Rank worker, Step round) const;
 
+    bool showsBars() const { return m_bars.isAvailable() && m_bars.isPreferred() != m_isSwitched; }
+    /// Null while they are simulated.
+    const StepBars* bars() const { return m_bars.bars(); }
+
     QSize sizeHint() const override;
     QSize minimumSizeHint() const override { return sizeHint(); }
 
@@ -50,10 +58,15 @@ protected:
     void keyPressEvent(QKeyEvent* event) override;
     bool event(QEvent* event) override;
     void paintEvent(QPaintEvent* event) override;
+    void resizeEvent(QResizeEvent* event) override;
 
 private:
     struct Columns;
 
+    void refresh();
+    void placeSwitch();
+    void paintBars(QPainter& painter) const;
+    void paintRows(QPainter& painter) const;
     int rowCount() const;
     QString description() const;
     /// From the longest wording to the shortest.
@@ -67,6 +80,9 @@ private:
     const RunResults& m_results;
     const RunNavigator* m_navigator;
     WorkerWaits m_waits;
+    StepBarsModel m_bars;
+    QToolButton* m_switch;
+    bool m_prefersBars = false, m_isSwitched = false; ///< by the user, until the default changes
     ContributionRows m_contributions;
     Theme m_theme = Theme::light();
     int m_heightLimit = 0;

@@ -15,6 +15,7 @@
 #include <QSignalSpy>
 #include <QTemporaryDir>
 #include <QTest>
+#include <QToolButton>
 
 #include <algorithm>
 #include <cmath>
@@ -117,6 +118,21 @@ private slots:
                 QVERIFY2(frame.headline.contains(text.arg(count)), qPrintable(frame.headline));
         }
         QVERIFY(mixed > 0);
+    }
+
+    void barsAreTheDefaultWithoutStragglers() {
+        for (const bool hasStraggler : {false, true}) {
+            open({"architecture.kind=ps", hasStraggler ? straggler : "latency=1ms"});
+            auto* button = m_panel->findChild<QToolButton*>();
+            QVERIFY(!m_panel->showsBars() && button->isHidden()); // without a baseline
+            m_window->bench().setup.setBaseline({.heldRival = ArchitectureKind::Ring});
+            QTRY_VERIFY(m_panel->bars());
+            QCOMPARE(m_panel->showsBars(), !hasStraggler);
+            QCOMPARE(m_panel->bars()->back().seconds / m_panel->bars()->front().seconds,
+                m_window->bench().results.answer().factor.value_or(0));
+            QTest::mouseClick(button, Qt::LeftButton);
+            QCOMPARE(m_panel->showsBars(), hasStraggler);
+        }
     }
 
     void manyWorkersShowTheStragglerAndTheMedian() {

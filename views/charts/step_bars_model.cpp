@@ -1,0 +1,71 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "views/charts/step_bars_model.h"
+
+#include "engine/results/simulation_cost.h"
+#include "engine/scenario/architectures.h"
+#include "engine/scenario/cluster/stragglers.h"
+#include "engine/scenario/workload.h"
+#include "views/charts/run_results.h"
+#include "views/session/short_simulation.h"
+
+#include <algorithm>
+
+namespace ringside {
+
+namespace {
+
+StepBarInput affordableBarInput(const ModelInput& input) {
+    constexpr double maxTransfersPerStep = 6e4;
+    if (transfersPerStep(input.scenario) <= maxTransfersPerStep)
+        return {input, std::nullopt};
+    return {input, shortSimulation(input.scenario).scenario};
+}
+
+} // namespace
+
+StepBarsModel::StepBarsModel(const RunResults& results)
+    : m_results(results) {
+    connect(&results, &RunResults::changed, this, &StepBarsModel::refresh);
+    connect(&m_job, &LatestJob::changed, this, &StepBarsModel::refresh);
+    refresh();
+}
+
+bool StepBarsModel::isPreferred() const {
+    return m_sides && std::ranges::none_of(*m_sides, [](const ModelInput& side) {
+        return isEager(side.scenario.architecture.kind) || !slowerWorkers(side.scenario).empty();
+    });
+}
+
+std::optional<StepBarsModel::Sides> StepBarsModel::sidesOfHeadline() const {
+    const SetupAnswer& answer = m_results.answer();
+    const bool mayGetFactor = m_results.isAnswerPending() && answer.own.fits && answer.baseline
+        && answer.baseline->fits;
+    if (!answer.factor && !mayGetFactor)
+        return std::nullopt;
+    const std::optional<AnswerModel::Question> question = m_results.question();
+    if (!question || !question->ownInput || !question->baselineInput
+        || !supports(question->ownInput->scenario, Capability::BuiltInMessages))
+        return std::nullopt;
+    return Sides{*question->baselineInput, *question->ownInput};
+}
+
+void StepBarsModel::refresh() {
+    if (std::optional<Sides> sides = sidesOfHeadline(); sides != m_sides) {
+        m_sides = std::move(sides);
+        m_bars.reset();
+        if (m_sides)
+            m_job.start([this, inputs = *m_sides](const LatestJob::Control& job) {
+                StepBars bars = simulateStepBars(
+                    {affordableBarInput(inputs[0]), affordableBarInput(inputs[1])}, job.keepGoing);
+                job.post([this, bars = std::move(bars)] { m_bars = bars; });
+            });
+        else
+            m_job.cancel();
+    }
+    m_hasHeadline = m_results.answer().factor.has_value();
+    if (m_hasHeadline && m_bars && m_sides)
+        takeHeadline(*m_bars, m_results.answer(), (*m_sides)[1].samples);
+    emit changed();
+}
+
+} // namespace ringside

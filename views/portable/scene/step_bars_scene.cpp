@@ -1,0 +1,269 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "views/portable/scene/step_bars_scene.h"
+
+#include "engine/scenario/architectures.h"
+#include "engine/scenario/cluster/stragglers.h"
+#include "engine/scenario/cluster/topology.h"
+#include "engine/words/node_names.h"
+#include "engine/words/number_text.h"
+#include "views/portable/moment/round_slice.h"
+
+#include <QCoreApplication>
+#include <QLocale>
+
+#include <algorithm>
+#include <cmath>
+
+namespace ringside {
+
+namespace {
+
+struct StepBarsText {
+    Q_DECLARE_TR_FUNCTIONS(StepBars)
+};
+
+QString stepCountText(double count) {
+    return count >= 100 ? countText(std::llround(count)) : QLocale().toString(count, 'g', 3);
+}
+
+QStringList barTitles(const StepBars& bars) {
+    const double other = bars[0].steps, own = bars[1].steps;
+    if (own == 1 && other == 1)
+        return {StepBarsText::tr("One step, to scale")};
+    const QString span = own == other ? StepBarsText::tr("%1 steps").arg(stepCountText(own))
+                                      : (other == 1 ? StepBarsText::tr("%1 step against %2")
+                                                    : StepBarsText::tr("%1 steps against %2"))
+                                            .arg(stepCountText(other), stepCountText(own));
+    return {StepBarsText::tr("The same samples, to scale: %1").arg(span),
+        StepBarsText::tr("%1, to scale").arg(span), span};
+}
+
+/// What the bar's worker sends, from the longest wording to the shortest.
+QStringList barNotes(const StepBar& bar) {
+    const StepPattern& pattern = bar.pattern;
+    const Scenario& scenario = bar.scenario;
+    const QString worker = shortName(pattern.worker, scenario.cluster.workers);
+    if (!pattern.hasEvents)
+        return {StepBarsText::tr("mean shares of %1").arg(worker), worker};
+    if (pattern.bytes == 0)
+        return {StepBarsText::tr("%1 sends nothing").arg(worker), worker};
+    const QString sent
+        = StepBarsText::tr("%1 sends %2").arg(worker, bytesText(pattern.bytes * bar.steps));
+    if (bar.hops == 0)
+        return {sent, worker};
+    const QString count = bar.hops == 1 ? StepBarsText::tr("1 hop")
+                                        : StepBarsText::tr("%1 hops").arg(countText(bar.hops));
+    QStringList notes{QStringLiteral("%1; %2").arg(count, sent), count};
+    const double latency = scenario.cluster.latencyS;
+    // Without a queue, the weights would return in the time that the gradient took.
+    if (hasServers(scenario.architecture.kind) && slowerWorkers(scenario).empty()
+        && (pattern.waiting - 1.5 * pattern.sending) * bar.seconds > bar.hops * latency) {
+        const QString queue = StepBarsText::tr("%1, and the server's queue").arg(count);
+        notes = QStringList{QStringLiteral("%1; %2").arg(queue, sent), queue} + notes;
+    } else if (rackCount(scenario.cluster) == 1 && bar.hops * latency > 0.15 * bar.seconds) {
+        notes = QStringList{StepBarsText::tr("%1 with %2 of latency each; %3")
+                                .arg(count, durationText(latency), sent),
+                    StepBarsText::tr("%1 of %2; %3").arg(count, durationText(latency), sent)}
+            + notes;
+    }
+    return notes;
+}
+
+Ink inkOfState(NodeState state) {
+    return state == NodeState::Compute ? Ink::Computing
+        : state == NodeState::Send     ? Ink::Sending
+                                       : Ink::Waiting;
+}
+
+QRectF partOfBar(const QRectF& bar, double from, double until) {
+    return columnsOf(bar, 1, from, until - from);
+}
+
+class StepBarsLayout {
+public:
+    StepBarsLayout(StepBarsScene& result, const StepBars& bars)
+        : m_scene(result.scene)
+        , m_labels(result.labels)
+        , m_bars(bars) { }
+
+    void draw(const StepBarsMoment& moment, double corner) const {
+        m_scene.text(
+            row(0, 1.2).adjusted(0, 0, -corner, 0), barTitles(m_bars), {Ink::Text, -1, true});
+        for (std::size_t side = 0; side < m_bars.size(); ++side)
+            drawSide(side);
+        if (moment.cursor)
+            drawCursor(*moment.cursor);
+        const double top = sideTop(2) + 0.2;
+        drawKey(row(top, 1));
+        drawWaits(row(top + 1.1, 1), moment.waits);
+    }
+
+private:
+    /// In lines from the top.
+    QRectF row(double top, double lines) const {
+        const QRectF& area = m_scene.area;
+        return {area.left(), area.top() + top * m_line, area.width(), lines * m_line};
+    }
+    double sideTop(std::size_t side) const {
+        return 1.2 + static_cast<double>(side) * (1.2 + m_barLines);
+    }
+    double widthOf(const QString& text) const { return estimatedWidth(text, m_scene.textSize) + 1; }
+    QRectF barOf(std::size_t side) const {
+        const QRectF room = row(sideTop(side) + 1.05, m_barLines);
+        const double time = std::max(widthOf(durationText(m_bars[0].seconds)),
+                                widthOf(durationText(m_bars[1].seconds)))
+            + 0.5 * m_line;
+        return columnsOf(room.adjusted(0, 0, -time, 0),
+            std::max(m_bars[0].seconds, m_bars[1].seconds), 0, m_bars[side].seconds);
+    }
+
+    void drawSide(std::size_t side) const {
+        const StepBar& bar = m_bars[side];
+        const QRectF head = row(sideTop(side), 1), box = barOf(side);
+        const double name = std::min(widthOf(bar.name), head.width());
+        m_labels[side].text({head.topLeft(), QSizeF(name, head.height())},
+            {bar.name, side == 0 ? StepBarsText::tr("Baseline") : StepBarsText::tr("This setup")},
+            {Ink::Text, -1, true});
+        m_scene.text(head.adjusted(name + 0.4 * m_line, 0, 0, 0), barNotes(bar), {Ink::Text, -1});
+        m_labels[side].text({QPointF(box.right() + 0.4 * m_line, box.top()),
+                                QSizeF(widthOf(durationText(bar.seconds)), box.height())},
+            {durationText(bar.seconds)}, {Ink::Text, -1, true});
+        drawPattern(bar.pattern, box);
+    }
+
+    /// A short send is widened to stay visible, unless there are so many that they would then
+    /// outweigh the waiting.
+    void drawPattern(const StepPattern& pattern, const QRectF& box) const {
+        const auto sends = static_cast<double>(
+            std::ranges::count(pattern.spans, NodeState::Send, &StepPattern::Span::state));
+        const double minWidth = sends * 12 < box.width() ? 3 : 0;
+        for (const bool isSend : {false, true})
+            for (const StepPattern::Span& span : pattern.spans) {
+                QRectF part = partOfBar(box, span.from, span.until);
+                if (isSend != (span.state == NodeState::Send) || part.width() <= 0)
+                    continue;
+                if (isSend && pattern.hasEvents)
+                    part.setWidth(std::max(part.width(), minWidth));
+                if (std::lround(part.right()) > std::lround(part.left()))
+                    m_scene.box(part, inkOfState(span.state));
+            }
+        for (const StepPattern::Span& span : pattern.hiddenSends)
+            if (const QRectF part = partOfBar(rowsOf(box, 2, 1), span.from, span.until);
+                std::lround(part.right()) > std::lround(part.left()))
+                m_scene.box(part, Ink::Sending);
+        drawSeparators(pattern, box);
+    }
+
+    /// Between steps, and between hops that follow each other without a visible wait.
+    void drawSeparators(const StepPattern& pattern, const QRectF& box) const {
+        constexpr double minPitch = 6;
+        const auto separate = [&](double at) {
+            m_scene.box(
+                {box.left() + at * box.width() - 1, box.top(), 1, box.height()}, Ink::Panel);
+        };
+        for (const double start : pattern.stepStarts)
+            if (start > 0)
+                separate(start);
+        const double pitch = pattern.sending * box.width()
+            / static_cast<double>(std::max<std::size_t>(1, pattern.hopStarts.size()));
+        for (const double start : pattern.hopStarts)
+            for (const StepPattern::Span& span : pattern.spans)
+                if (pitch >= minPitch && span.state == NodeState::Send
+                    && (start - span.from) * box.width() > -1 && start < span.until
+                    && (span.until - span.from) * box.width() >= minPitch)
+                    separate(start);
+    }
+
+    void drawCursor(double share) const {
+        const QRectF box = barOf(1);
+        const double x = box.left() + share * box.width(), foot = 0.25 * m_line;
+        m_scene.line({x, box.top(), x, box.bottom() + foot}, Ink::Text, 2);
+        m_scene.box({x - foot, box.bottom() + 1, 2 * foot, foot}, Ink::Text);
+    }
+
+    void drawKey(QRectF free) const {
+        for (const auto& [ink, text] : {std::pair{Ink::Computing, StepBarsText::tr("computing")},
+                 {Ink::Sending, StepBarsText::tr("sending")},
+                 {Ink::Waiting, StepBarsText::tr("waiting")}}) {
+            const double side = 0.7 * m_line, indent = side + 0.3 * m_line;
+            if (indent + widthOf(text) > free.width())
+                return;
+            m_scene.box({free.left(), free.center().y() - side / 2, side, side}, ink);
+            m_scene.text({free.left() + indent, free.top(), widthOf(text), free.height()}, {text},
+                {.align = -1});
+            free.setLeft(free.left() + indent + widthOf(text) + 0.5 * m_line);
+        }
+    }
+
+    /// A cell for each worker, filled by the share of the training in which it has waited.
+    void drawWaits(const QRectF& line, const std::vector<double>& waits) const {
+        if (waits.empty())
+            return;
+        const QString heading = StepBarsText::tr("Waited so far");
+        const double indent = widthOf(heading) + 0.3 * m_line;
+        m_scene.text({line.topLeft(), QSizeF(indent, line.height())}, {heading}, {.align = -1});
+        const QRectF cells = line.adjusted(indent, 0, 0, 0);
+        const auto workers = static_cast<int>(waits.size());
+        for (Rank worker = 0; worker < workers; ++worker) {
+            QRectF cell = columnsOf(cells, workers, worker);
+            cell.setWidth(cell.width() - (cell.width() > 8 ? 2 : 0));
+            const double share = std::clamp(waits[static_cast<std::size_t>(worker)], 0.0, 1.0);
+            const QString name = shortName(worker, workers);
+            if (const double named = widthOf(shortName(workers - 1, workers));
+                cell.width() > named + 12) {
+                m_scene.text({cell.topLeft(), QSizeF(named, cell.height())}, {name}, {.align = 1});
+                cell.setLeft(cell.left() + named + 2);
+            }
+            m_scene.box(cell, Ink::Inactive);
+            if (share * cell.height() >= 0.5)
+                m_scene.box(rowsOf(cell, 1, 1 - share, share), Ink::Waiting);
+        }
+    }
+
+    StageScene& m_scene;
+    std::array<StageScene, 2>& m_labels;
+    const StepBars& m_bars;
+    double m_line = m_scene.lineHeight();
+    double m_barLines = std::clamp((m_scene.area.height() / m_line - 5.9) / 2, 0.8, 2.0);
+};
+
+} // namespace
+
+StepBarsScene stepBarsScene(const StepBars& bars, const StepBarsMoment& moment, const QRectF& area,
+    double textSize, double corner) {
+    const StageScene empty{area, textSize};
+    StepBarsScene result{empty, {empty, empty}};
+    StepBarsLayout(result, bars).draw(moment, corner);
+    return result;
+}
+
+std::optional<double> cursorOnBar(const StepBar& bar, const RoundSlice& slice, Time moment) {
+    const StepPattern& pattern = bar.pattern;
+    const auto worker = static_cast<std::size_t>(pattern.worker);
+    if (!pattern.hasEvents || pattern.stepStarts.empty() || worker >= slice.states.size())
+        return std::nullopt;
+    // The worker's latest step that has begun, or else its next one.
+    const StateEvent* start = nullptr;
+    for (const StateEvent& event : slice.states[worker])
+        if (event.state == NodeState::Compute
+            && (!start || (event.step > start->step && event.at <= moment)))
+            start = &event;
+    if (!start)
+        return std::nullopt;
+    const double share
+        = pattern.stepStarts[static_cast<std::size_t>(start->step) % pattern.stepStarts.size()]
+        + (moment - start->at).seconds() / bar.seconds;
+    return share < 0 ? std::max(0.0, share + 1) : std::min(share, 1.0);
+}
+
+QString stepBarsDescription(const StepBars& bars) {
+    QStringList lines{barTitles(bars).first()};
+    for (const StepBar& bar : bars)
+        lines << StepBarsText::tr("%1: %2, of which %3 computing, %4 sending and %5 waiting (%6)")
+                     .arg(bar.name, durationText(bar.seconds), shareText(bar.pattern.computing),
+                         shareText(bar.pattern.sending), shareText(bar.pattern.waiting),
+                         barNotes(bar).first());
+    return lines.join(u'\n');
+}
+
+} // namespace ringside
