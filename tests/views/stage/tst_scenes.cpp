@@ -8,6 +8,7 @@
 #include "views/portable/moment/lens_clock.h"
 #include "views/portable/page/page_run.h"
 #include "views/portable/scene/block_spans.h"
+#include "views/portable/scene/exchange_plan.h"
 #include "views/stage/stage_painter.h"
 #include "views/theme/window_style.h"
 
@@ -200,13 +201,30 @@ private slots:
             for (const int workers : {4, 6, 9}) {
                 const RecordedStep step(lectureScenario(kind, workers, true));
                 const StageScene scene = step.scene();
-                const QRectF last = boxesAt(scene, Ink::Inactive, {}).back();
-                double filled = 0;
-                for (const QRectF& bar : boxesAt(scene, Ink::CompleteSum, step.slice.round.end))
-                    filled += bar.left() > last.left() - 1 ? bar.width() + 1 : 0;
-                QCOMPARE(filled, workers * last.width());
-                QVERIFY(boxesAt(scene, Ink::CompleteSum, step.slice.round.lastArrival - Time{1})
-                            .empty());
+                const auto cellsAt = [&scene](Ink ink, Time t) { // without the miniatures
+                    return std::ranges::count_if(scene.shapes, [&](const SceneShape& shape) {
+                        return shape.kind == SceneShape::Kind::Box && shape.ink == ink
+                            && shape.lifetime.contains(t) && shape.lifetime.from > Time{};
+                    });
+                };
+                QCOMPARE(cellsAt(Ink::CompleteSum, step.slice.round.end),
+                    workers * ExchangePlan(step.run.scenario()).chunks());
+                QCOMPARE(cellsAt(Ink::CompleteSum, step.slice.round.lastArrival - Time{1}), 0);
+            }
+    }
+
+    /// Thakur, Rabenseifner and Gropp (2005): each halving sends half as much as the one before.
+    void aFrameHasTheSizeOfItsMessage() {
+        using enum ArchitectureKind;
+        for (const ArchitectureKind kind : {RecursiveDoubling, HalvingDoubling, P2pSharded})
+            for (const int workers : {6, 8}) {
+                const RecordedStep step(lectureScenario(kind, workers));
+                const ExchangePlan plan(step.run.scenario());
+                QCOMPARE(plan.transfers().size(), step.slice.messages.size());
+                for (const MessageEvent& message : step.slice.messages)
+                    QCOMPARE(
+                        std::lround(message.bytes.value / step.index.gradientBytes * plan.chunks()),
+                        plan.transferOf(message).chunks);
             }
     }
 

@@ -161,7 +161,7 @@ QString cubePhase(StageFrame& frame, const RoundSlice& slice) {
     if (moving < 0 && now == last)
         return StageText::tr("complete");
     now = moving < 0 ? now : moving; // a straggler catches up on earlier exchanges
-    frame.step = StageText::tr("exchange %1 of %2").arg(now - first + 1).arg(last - first + 1);
+    frame.step = StageText::tr("hop %1 of %2").arg(now - first + 1).arg(last - first + 1);
     frame.sentence = StageText::tr("partners swap their sums (%1)").arg(frame.step);
     return frame.step;
 }

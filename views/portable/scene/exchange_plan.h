@@ -1,40 +1,42 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "views/portable/scene/scenes.h"
+#include "engine/scenario/cluster/topology.h"
+#include "engine/trace/events.h"
+
+#include <vector>
 
 namespace ringside {
 
-/// An allreduce as a sequence of exchanges, each of which is a column of its picture.
+/// An allreduce as a sequence of hops, in each of which workers send ranges of chunks.
 class ExchangePlan {
 public:
-    struct Exchange {
-        QString phase; ///< consecutive exchanges share a heading
-        QStringList names; ///< alternatives
-        bool scatters = false; ///< the sender gives up what it sends
-        std::vector<Link> links;
-    };
-    /// What a recorded message carries.
     struct Transfer {
-        int bucket = 0, exchange = 0, firstChunk = 0, chunks = 1;
+        Link link;
+        int hop = 0, firstChunk = 0, chunks = 1;
+        bool scatters = false; ///< the sender gives up what it sends
     };
 
     /// For both doublings, sharded peer to peer, and hierarchical allreduce.
     explicit ExchangePlan(const Scenario&);
 
-    const std::vector<Exchange>& exchanges() const { return m_exchanges; }
+    int hops() const { return m_hops; }
     int chunks() const { return m_chunks; }
+    /// By hop. Empty for a hierarchical allreduce.
+    const std::vector<Transfer>& transfers() const { return m_transfers; }
+    /// What a recorded message carries.
     Transfer transferOf(const MessageEvent&) const;
+    int bucketOf(const MessageEvent&) const;
 
 private:
-    void planButterfly();
-    void planRacks(const Scenario&);
-    template <typename Predicate>
-    void add(Exchange, Predicate isLinked);
+    Transfer transferOf(Link, int hop) const;
+    bool isLinked(Link, int hop) const;
+    /// Between the partners of a hop; the largest power of two for the extra workers' hops.
+    int distanceOf(int hop) const;
 
     ArchitectureKind m_kind;
-    int m_workers, m_power, m_chunks = 1;
-    std::vector<Exchange> m_exchanges;
+    int m_workers, m_power, m_chunks, m_hops = 2;
+    std::vector<Transfer> m_transfers;
 };
 
 } // namespace ringside

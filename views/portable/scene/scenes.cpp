@@ -36,11 +36,11 @@ SceneFunction sceneFunctionOf(const Scenario& scenario) {
         return nullptr;
     if (shardsState(kind))
         return drawShardScene;
-    const bool twoLevels = kind == Hierarchical && rackSize(scenario) > 1
-        && rackSize(scenario) < workers && workers % rackSize(scenario) == 0;
-    return twoLevels || kind == P2pSharded || topologyOf(kind) == Topology::Hypercube
-        ? drawExchangeScene
-        : nullptr;
+    if (kind == Hierarchical && rackSize(scenario) > 1 && rackSize(scenario) < workers
+        && workers % rackSize(scenario) == 0)
+        return drawRackScene;
+    return kind == P2pSharded || topologyOf(kind) == Topology::Hypercube ? drawChunkGridScene
+                                                                         : nullptr;
 }
 
 } // namespace

@@ -28,8 +28,9 @@ StageScene sceneOf(const SceneInput&, const QRectF& area, double textSize);
 StageScene sceneAtRest(const Scenario&, const QRectF& area, double textSize);
 
 // What sceneOf() chooses from, each in a file of its name.
-void drawExchangeScene(StageScene&, const SceneInput&);
+void drawChunkGridScene(StageScene&, const SceneInput&);
 void drawPipelineScene(StageScene&, const SceneInput&);
+void drawRackScene(StageScene&, const SceneInput&);
 void drawShardScene(StageScene&, const SceneInput&);
 void drawStalenessScene(StageScene&, const SceneInput&);
 void drawTensorScene(StageScene&, const SceneInput&);

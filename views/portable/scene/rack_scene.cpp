@@ -1,0 +1,181 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/words/number_text.h"
+#include "views/portable/scene/chunk_sums.h"
+#include "views/portable/scene/worker_places.h"
+#include "views/portable/stage/stage_captions.h"
+
+#include <algorithm>
+#include <numeric>
+
+namespace ringside {
+
+namespace {
+
+/// Racks side by side, each with a grid of its workers by chunks, and the slow link between them.
+class RackScene {
+public:
+    RackScene(StageScene& scene, const SceneInput& input)
+        : m_scene(scene)
+        , m_input(input) { }
+
+    void draw() const {
+        for (int rack = 0; rack < m_racks; ++rack)
+            drawRack(rack);
+        drawLinks();
+        m_cells.draw();
+        m_cells.explain();
+        const std::vector<MessageEvent>& messages = m_input.slice.messages;
+        for (std::size_t i = 0; i < messages.size(); ++i) {
+            m_cells.drawMessage(i);
+            if (messages[i].kind == MessageKind::Across)
+                drawCrossing(i);
+        }
+    }
+
+private:
+    bool isPair() const { return m_racks == 2; }
+
+    /// More than two racks form a ring, whose last link leaves at the right and returns at the
+    /// left.
+    QRectF rackOf(int rack) const {
+        const double gap = isPair() ? 1.1 : 0.3; // in widths of a rack
+        const QRectF room = m_scene.area.adjusted(0, isPair() ? 0 : m_line, 0, -2);
+        return columnsOf(room, m_racks + gap * (isPair() ? 1 : m_racks),
+            rack * (1 + gap) + (isPair() ? 0 : gap / 2));
+    }
+    double gapWidth() const { return rackOf(1).left() - rackOf(0).right(); }
+    QRectF rowOf(Rank rank) const {
+        const QRectF rows = rackOf(rank / m_size).adjusted(4, m_line + 2, -4, -m_line - 2);
+        const double height = std::min(rows.height(), 6 * m_scene.textSize * m_size);
+        return rowsOf(centredOn(rows.center(), {rows.width(), height}), m_size, rank % m_size);
+    }
+    double cardColumn() const {
+        const QRectF row = rowOf(0);
+        const bool hasNames = row.width() > 2 * cardWidth(m_scene);
+        return hasNames ? cardWidth(m_scene) : std::min(0.3 * row.width(), row.height());
+    }
+    QRectF cellOf(Rank rank, int chunk) const {
+        const QRectF cell
+            = columnsOf(rowOf(rank).adjusted(cardColumn() + 4, 0, 0, 0), m_size, chunk);
+        const double gap = std::min({cell.width(), cell.height(), 30.0}) / 20;
+        return cell.adjusted(gap, gap, -gap, -gap);
+    }
+
+    void drawRack(int rack) const {
+        const QRectF box = rackOf(rack);
+        m_scene.outline(box, Ink::Link, 2);
+        m_scene.text({box.topLeft() + QPointF(0, 2), QSizeF(box.width(), m_line)},
+            {rackNamePattern(m_input.scenario).arg(rack)}, {Ink::Text, 0, true});
+        m_scene.text({box.left(), box.bottom() - m_line - 2, box.width(), m_line},
+            {rackWords(m_input.scenario).inside,
+                rateText(m_input.scenario.cluster.bandwidthBitsPerS)});
+        for (Rank rank = rack * m_size; rank < (rack + 1) * m_size; ++rank) {
+            const QRectF row = rowOf(rank);
+            m_scene.cards[std::size_t(rank)]
+                = cardIn(m_scene, {row.topLeft(), QSizeF(cardColumn(), row.height())});
+            const Link next{rank, rack * m_size + (rank + 1) % m_size};
+            m_scene.lanes.try_emplace(next, m_cells.laneOf({next, 0, rank % m_size}));
+        }
+    }
+
+    double linkHeight() const { return rowsOf(rackOf(0), 1, isPair() ? 0.42 : 0.5).top(); }
+
+    void drawLinks() const {
+        const double y = linkHeight(), gap = gapWidth();
+        for (int rack = 0; rack < m_racks; ++rack) {
+            const QRectF box = rackOf(rack);
+            if (!isPair() || rack == 0)
+                m_scene.line({box.right(), y, box.right() + gap / 2, y}, Ink::Text, 1.5);
+            if (!isPair() || rack == 1)
+                m_scene.line({box.left() - gap / 2, y, box.left(), y}, Ink::Text, 1.5);
+        }
+        for (Rank rank = 0; rank < m_workers; ++rank) {
+            const double x = rackOf(isPair() ? 0 : rank / m_size).right();
+            m_scene.lanes.try_emplace(
+                {rank, (rank + m_size) % m_workers}, QLineF(x, y, x + gap / (isPair() ? 1 : 2), y));
+        }
+        const QString rate = rackWords(m_input.scenario).between;
+        if (!isPair())
+            return m_scene.text({m_scene.area.topLeft(), QSizeF(m_scene.area.width(), m_line)},
+                {rate.isEmpty() ? rate : SceneText::tr("%1 between").arg(rate)},
+                {Ink::Text, 0, true});
+        const QRectF line(rackOf(0).right() + 8, y - markSide() - 6 - m_line, gap - 16, m_line);
+        m_scene.text(line.translated(0, -m_line), {rate}, {Ink::Text, 0, true});
+        m_scene.text(line, {rackWords(m_input.scenario).note});
+        drawTraffic({QPointF(line.left(), y + markSide() + 10),
+            QPointF(line.right(), m_scene.area.bottom())});
+    }
+
+    /// Each way between two racks: one gradient, against 2 (w - 1) / w of them in a flat ring.
+    void drawTraffic(const QRectF& room) const {
+        if (room.height() < 3 * m_line)
+            return;
+        const double gradient = gradientBytes(m_input.scenario);
+        const double ring = 2.0 * (m_workers - 1) / m_workers * gradient;
+        const QRectF lines(room.topLeft(), QSizeF(room.width(), 3 * m_line));
+        m_scene.text(rowsOf(lines, 3, 0),
+            {SceneText::tr("Crosses it per step, each way:"), SceneText::tr("Per step, each way:")},
+            {.align = -1});
+        const QStringList texts{
+            bytesText(gradient), SceneText::tr("%1 in a ring").arg(bytesText(ring))};
+        const double length = room.width() - estimatedWidth(texts.last(), m_scene.textSize) - 8;
+        for (int index = 0; index < 2; ++index) {
+            const QRectF row = rowsOf(lines, 3, index + 1);
+            const double width = std::max(0.0, length) * (index == 0 ? gradient / ring : 1);
+            m_scene.box({row.left(), row.top() + 3, width, row.height() - 6},
+                index == 0 ? Ink::Sending : Ink::Neutral);
+            m_scene.text(row.adjusted(width + 6, 0, 0, 0), {texts.value(index)},
+                {Ink::Text, -1, index == 0});
+        }
+    }
+
+    double markSide() const {
+        return std::clamp(gapWidth() / (isPair() ? 3 * m_size : 4), 4.0, 1.3 * m_scene.textSize);
+    }
+
+    /// The messages of a rack share its link, so they travel in a row.
+    void drawCrossing(std::size_t index) const {
+        const MessageEvent& message = m_input.slice.messages[index];
+        const QRectF from = rackOf(message.from / m_size), to = rackOf(message.to / m_size);
+        const double side = markSide(), y = linkHeight();
+        const int place = message.from % m_size;
+        const auto travel = [&](const QLineF& path, Lifetime lifetime) {
+            m_scene.message(index, Mark::Circle, path, {side, side}, {}, lifetime);
+        };
+        if (isPair()) {
+            const double sign = message.to > message.from ? 1 : -1;
+            const double pitch = std::min(1.5 * side, gapWidth() / 2 / m_size);
+            const double start
+                = (sign > 0 ? from.right() : from.left()) + sign * (side + place * pitch);
+            const double distance = gapWidth() - 2 * side - (m_size - 1) * pitch;
+            const double lane = y - sign * (side / 2 + 3);
+            return travel({start, lane, start + sign * distance, lane}, transitOf(message));
+        }
+        const double pitch = std::min(side + 2, 0.8 * from.height() / m_size);
+        const double lane = y + (place - (m_size - 1) / 2.0) * pitch;
+        if (message.to > message.from)
+            return travel(
+                {from.right() + side / 2, lane, to.left() - side / 2, lane}, transitOf(message));
+        const Time half{std::midpoint(message.start.ps, message.delivered.ps)};
+        const double reach = (gapWidth() - side) / 2;
+        travel({from.right() + side / 2, lane, from.right() + reach, lane}, {message.start, half});
+        travel({to.left() - reach, lane, to.left() - side / 2, lane}, {half, message.delivered});
+    }
+
+    StageScene& m_scene;
+    const SceneInput& m_input;
+    double m_line = m_scene.lineHeight();
+    int m_workers = m_input.scenario.cluster.workers, m_size = rackSize(m_input.scenario),
+        m_racks = m_workers / m_size;
+    ExchangePlan m_plan{m_input.scenario};
+    ChunkCells m_cells{
+        m_scene, m_input, m_plan, [this](Rank rank, int chunk) { return cellOf(rank, chunk); }};
+};
+
+} // namespace
+
+void drawRackScene(StageScene& scene, const SceneInput& input) {
+    RackScene(scene, input).draw();
+}
+
+} // namespace ringside
