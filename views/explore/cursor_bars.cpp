@@ -5,6 +5,7 @@
 #include "engine/scenario/transformer/transformer_memory.h"
 #include "engine/scenario/workload.h"
 #include "engine/words/number_text.h"
+#include "views/portable/theme/symbols.h"
 #include "views/theme/fill_painter.h"
 #include "views/widgets/screen_reader.h"
 
@@ -17,7 +18,8 @@ namespace ringside {
 
 namespace {
 
-constexpr std::array cursorBarStates{NodeState::Compute, NodeState::Wait};
+/// The second part is sending and waiting together, so it has the colour of neither.
+constexpr std::array cursorBarInks{Ink::Computing, Ink::Neutral};
 constexpr std::size_t maxCursorBars = 4;
 constexpr double cursorBarPitch = 1.25; ///< in line heights
 
@@ -125,10 +127,10 @@ QSize CursorBars::minimumSizeHint() const {
 void CursorBars::paintKey(QPainter& painter, double top) const {
     const QFontMetricsF metrics(font());
     const double line = metrics.height(), box = 0.6 * line;
-    for (double left = 1; const NodeState state : cursorBarStates) {
+    for (double left = 1; const Ink ink : cursorBarInks) {
         const QString name
-            = partNames()[std::ranges::find(cursorBarStates, state) - cursorBarStates.begin()];
-        FillPainter(m_theme.fill(state), m_theme)
+            = partNames()[std::ranges::find(cursorBarInks, ink) - cursorBarInks.begin()];
+        FillPainter(colorOf(ink, m_theme), m_theme)
             .paint(painter, {left, top + (line - box) / 2, box, box});
         painter.setPen(m_theme.secondary);
         painter.drawText(QPointF(left + 1.4 * box, top + metrics.ascent()), name);
@@ -155,7 +157,7 @@ void CursorBars::paintEvent(QPaintEvent*) {
         for (std::size_t part = 0; part < row.parts.size(); ++part) {
             const QRectF box(left, top + 0.1 * line, scale * row.parts[part], 0.8 * line);
             if (box.width() >= 0.5)
-                FillPainter(m_theme.fill(cursorBarStates[part]), m_theme).paint(painter, box);
+                FillPainter(colorOf(cursorBarInks[part], m_theme), m_theme).paint(painter, box);
             left = box.right();
         }
         painter.setPen(m_theme.text);
