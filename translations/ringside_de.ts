@@ -11155,60 +11155,12 @@
         <translation>Reduce-Scatter</translation>
     </message>
     <message>
-        <source>each chunk straight to its owner</source>
-        <translation>direkt zum Besitzer des Chunks</translation>
-    </message>
-    <message>
-        <source>to the owner</source>
-        <translation>zum Besitzer</translation>
-    </message>
-    <message>
         <source>allgather</source>
         <translation>Allgather</translation>
     </message>
     <message>
-        <source>each sum straight to all others</source>
-        <translation>jede Summe direkt an alle</translation>
-    </message>
-    <message>
-        <source>to all</source>
-        <translation>an alle</translation>
-    </message>
-    <message>
-        <source>%1 of the gradient</source>
-        <translation>%1 des Gradienten</translation>
-    </message>
-    <message>
-        <source>distance %1</source>
-        <translation>Abstand %1</translation>
-    </message>
-    <message>
-        <source>extra workers</source>
-        <translation>übrige Worker</translation>
-    </message>
-    <message>
-        <source>extra</source>
-        <translation>übrige</translation>
-    </message>
-    <message>
-        <source>partners swap whole sums</source>
-        <translation>Partner tauschen ganze Summen</translation>
-    </message>
-    <message>
-        <source>in node</source>
-        <translation>im Knoten</translation>
-    </message>
-    <message>
-        <source>in rack</source>
-        <translation>im Rack</translation>
-    </message>
-    <message>
         <source>%1 between</source>
         <translation>%1 dazwischen</translation>
-    </message>
-    <message>
-        <source>between</source>
-        <translation>dazwischen</translation>
     </message>
     <message>
         <source>allreduce</source>
@@ -11225,22 +11177,6 @@
     <message>
         <source>message</source>
         <translation>Nachricht</translation>
-    </message>
-    <message>
-        <source>A box shows whose gradients are in a worker&apos;s sum.</source>
-        <translation>Ein Feld zeigt, wessen Gradienten in der Summe eines Workers sind.</translation>
-    </message>
-    <message>
-        <source>One cell per worker&apos;s gradient.</source>
-        <translation>Eine Zelle je Gradient.</translation>
-    </message>
-    <message>
-        <source>Bars are chunks of the gradient. They grow with each gradient that is added.</source>
-        <translation>Balken sind Chunks des Gradienten. Sie wachsen mit jedem Summanden.</translation>
-    </message>
-    <message>
-        <source>Bars are chunks of the gradient.</source>
-        <translation>Balken sind Chunks des Gradienten.</translation>
     </message>
     <message>
         <source>stored</source>
@@ -11466,6 +11402,54 @@
         <source>The mark follows one of the chunks.</source>
         <translation>Die Marke folgt einem der Chunks.</translation>
     </message>
+    <message>
+        <source>start</source>
+        <translation>Anfang</translation>
+    </message>
+    <message>
+        <source>hop %1</source>
+        <translation>Hop %1</translation>
+    </message>
+    <message>
+        <source>%1 chunks</source>
+        <translation>%1 Chunks</translation>
+    </message>
+    <message>
+        <source>the gradient of %1, which is sent whole</source>
+        <translation>der Gradient von %1, der ganz gesendet wird</translation>
+    </message>
+    <message>
+        <source>the latest bucket, in %1</source>
+        <translation>der neueste Bucket: %1</translation>
+    </message>
+    <message>
+        <source>the gradient, in %1 of %2</source>
+        <translation>der Gradient: %1 zu %2</translation>
+    </message>
+    <message>
+        <source>Number: gradients summed. Frame: one message.</source>
+        <translation>Zahl: summierte Gradienten. Rahmen: eine Nachricht.</translation>
+    </message>
+    <message>
+        <source>Number: gradients summed.</source>
+        <translation>Zahl: summierte Gradienten.</translation>
+    </message>
+    <message>
+        <source>Frame: one message.</source>
+        <translation>Rahmen: eine Nachricht.</translation>
+    </message>
+    <message>
+        <source>Crosses it per step, each way:</source>
+        <translation>Pro Schritt und Richtung darüber:</translation>
+    </message>
+    <message>
+        <source>Per step, each way:</source>
+        <translation>Pro Schritt und Richtung:</translation>
+    </message>
+    <message>
+        <source>%1 in a ring</source>
+        <translation>%1 im Ring</translation>
+    </message>
 </context>
 <context>
     <name>StageText</name>
@@ -11656,10 +11640,6 @@
     <message>
         <source>bucket %1 of %2, %3</source>
         <translation>Bucket %1 von %2, %3</translation>
-    </message>
-    <message>
-        <source>exchange %1 of %2</source>
-        <translation>Austausch %1 von %2</translation>
     </message>
     <message>
         <source>killed</source>
@@ -12996,6 +12976,93 @@
     <message>
         <source>Earlier in this run, with %1.</source>
         <translation>Früher in diesem Lauf, mit %1.</translation>
+    </message>
+</context>
+<context>
+    <name>StepBars</name>
+    <message>
+        <source>One step, to scale</source>
+        <translation>Ein Schritt, maßstabsgetreu</translation>
+    </message>
+    <message>
+        <source>%1 steps</source>
+        <translation>%1 Schritte</translation>
+    </message>
+    <message>
+        <source>%1 step against %2</source>
+        <translation>%1 Schritt gegenüber %2</translation>
+    </message>
+    <message>
+        <source>%1 steps against %2</source>
+        <translation>%1 Schritte gegenüber %2</translation>
+    </message>
+    <message>
+        <source>The same samples, to scale: %1</source>
+        <translation>Gleiche Samples, maßstabsgetreu: %1</translation>
+    </message>
+    <message>
+        <source>%1, to scale</source>
+        <translation>%1, maßstabsgetreu</translation>
+    </message>
+    <message>
+        <source>mean shares of %1</source>
+        <translation>mittlere Anteile von %1</translation>
+    </message>
+    <message>
+        <source>%1 sends nothing</source>
+        <translation>%1 sendet nichts</translation>
+    </message>
+    <message>
+        <source>%1 sends %2</source>
+        <translation>%1 sendet %2</translation>
+    </message>
+    <message>
+        <source>1 hop</source>
+        <translation>1 Hop</translation>
+    </message>
+    <message>
+        <source>%1 hops</source>
+        <translation>%1 Hops</translation>
+    </message>
+    <message>
+        <source>%1 with %2 of latency each; %3</source>
+        <translation>%1 mit je %2 Latenz; %3</translation>
+    </message>
+    <message>
+        <source>%1 of %2; %3</source>
+        <translation>%1 zu %2; %3</translation>
+    </message>
+    <message>
+        <source>Baseline</source>
+        <translation>Vergleichsbasis</translation>
+    </message>
+    <message>
+        <source>This setup</source>
+        <translation>Dieses Setup</translation>
+    </message>
+    <message>
+        <source>computing</source>
+        <translation>rechnet</translation>
+    </message>
+    <message>
+        <source>sending</source>
+        <translation>sendet</translation>
+    </message>
+    <message>
+        <source>waiting</source>
+        <translation>wartet</translation>
+    </message>
+    <message>
+        <source>Waited so far</source>
+        <translation>Bisher gewartet</translation>
+    </message>
+    <message>
+        <source>%1: %2, of which %3 computing, %4 sending and %5 waiting (%6)</source>
+        <translation>%1: %2, davon %3 Rechnen, %4 Senden und %5 Warten (%6)</translation>
+    </message>
+    <message>
+        <source>%1, and the server&apos;s queue</source>
+        <translation>%1 und die Warteschlange des Servers</translation>
     </message>
 </context>
 <context>
@@ -22267,6 +22334,26 @@ bei %2</translation>
     <message>
         <source>Waited after the change</source>
         <translation>Gewartet seit Änderung</translation>
+    </message>
+    <message>
+        <source>Switches between one step of both setups and the rows of workers</source>
+        <translation>Wechselt zwischen einem Schritt beider Setups und den Zeilen der Worker</translation>
+    </message>
+    <message>
+        <source>Workers</source>
+        <translation>Worker</translation>
+    </message>
+    <message>
+        <source>One step</source>
+        <translation>Ein Schritt</translation>
+    </message>
+    <message>
+        <source>Show the workers</source>
+        <translation>Die Worker zeigen</translation>
+    </message>
+    <message>
+        <source>Show one step</source>
+        <translation>Einen Schritt zeigen</translation>
     </message>
 </context>
 <context>

@@ -250,6 +250,14 @@ def setup_bar(space: Workspace, path: Path) -> None:
         grab(gui, path, "SetupBar")
 
 
+def one_step(space: Workspace, path: Path) -> None:
+    run = space.record("first-run --architecture halving-doubling --set workers=8 --set latency=5ms --set epochs=6")
+    with space.gui(run) as gui:
+        pause_at(gui, 5, 3)
+        gui.do("action", "Details")
+        grab(gui, path)
+
+
 def side_by_side(space: Workspace, path: Path) -> None:
     scenario = space.folder / "short.json"
     scenario.write_text(space.cli("scenario show first-run --set training.epochs=3"))
@@ -259,7 +267,7 @@ def side_by_side(space: Workspace, path: Path) -> None:
         gui.do("choose", "Stragglers", "one straggler × 4")
         gui.do("choose", "Architecture", "Eager, solo")
         gui.wait_for("as fast as Ring")
-        gui.wait_for("whole run")
+        gui.wait_for("untuned")
         gui.ask("click", "Pause")
         gui.do("slide", "Cluster time", 0.05)
         grab(gui, path)
@@ -492,8 +500,8 @@ def tutorial_straggler(space: Workspace, path: Path) -> None:
 
 PICTURES: dict[str, Callable[[Workspace, Path], None]] = page_pictures() | {"run-tab.gif": run_tab} | {
     make.__name__.replace("_", "-") + ".png": make
-    for make in (window, eager_sgd, faults, setup_bar, side_by_side, seeds, library, lessons, what_if, scaling,
-                 layouts, transformer, python, table_preview, memory, paper_batch, paper_send_order, paper_eager,
+    for make in (window, one_step, eager_sgd, faults, setup_bar, side_by_side, seeds, library, lessons, what_if,
+                 scaling, layouts, transformer, python, table_preview, memory, paper_batch, paper_send_order, paper_eager,
                  paper_baselines, paper_accuracy, paper_drift, paper_federated, paper_models_measured,
                  paper_measured_epoch_time, paper_measured_throughput, paper_eager_measured, animation_ring,
                  animation_families, playground, torchrun, tutorial_one_bucket, tutorial_overlap, tutorial_straggler,

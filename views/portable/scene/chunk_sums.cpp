@@ -112,9 +112,15 @@ void ChunkCells::drawMessage(std::size_t index) const {
         return;
     const QLineF lane = laneOf(transfer);
     const double side = std::clamp(std::min(0.3 * first.width(), 0.6 * first.height()), 3.0, 14.0);
-    if (m_workers <= maxNumberedWorkers)
-        m_scene.line(lane, Ink::Panel, width + 2, transit); // so that it shows on dark cells
-    m_scene.line(lane, Ink::Text, width, transit);
+    const QPointF back(0, lane.y2() > lane.y1() ? -side : side), arm(0.55 * side, 0);
+    const QLineF left(lane.p2(), lane.p2() + back - arm), right(lane.p2(), lane.p2() + back + arm);
+    if (m_workers <= maxNumberedWorkers) {
+        for (const auto& [ink, extra] : {std::pair{Ink::Panel, 2}, {Ink::Text, 0}}) // on dark cells too
+            for (const QLineF& stroke : {lane, left, right})
+                m_scene.line(stroke, ink, width + extra, transit);
+    } else {
+        m_scene.line(lane, Ink::Text, width, transit);
+    }
     m_scene.message(index, Mark::Circle, lane, {side, side}, {}, transit);
 }
 
