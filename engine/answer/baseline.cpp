@@ -76,10 +76,8 @@ std::optional<ScenarioRequest> withChoiceUndone(
     const Scenario other = undone.adapted().scenario;
     if (!haveSameRacks(other, current))
         return std::nullopt;
-    // A single worker has no straggler, and settled() has forgotten it.
-    return other.cluster.stragglers.size() == before.adapted().scenario.cluster.stragglers.size()
-        ? undone
-        : before;
+    // Fewer workers can lose a straggler, racks or a quorum. Choosing more brings these back.
+    return haveSameSettings(other, before.adapted().scenario) ? undone : before;
 }
 
 /// None if it is invalid. A global batch that exceeds the data set still has a step time.

@@ -114,6 +114,21 @@ private slots:
             == onFasterNetwork(ring).adapted().scenario);
     }
 
+    void undoneWorkersBringBackTheirRacksAndQuorum() {
+        const ScenarioRequest many
+            = ScenarioRequest(scenarioFromJson(builtInScenarios().front().text)).withWorkers(16);
+        for (const auto& [kind, setting] : {std::pair{Kind::Hierarchical, "cluster.racks=4"},
+                 {Kind::EagerQuorum, "architecture.quorum=15"}}) {
+            const Scenario shown = many.withArchitecture(kind).adapted().scenario;
+            const ScenarioRequest before
+                = many.withArchitecture(kind).withEdit(shown, withSetting(shown, setting));
+            const ComparedSetup few = afterChoice(
+                ComparedSetup(before), before.withWorkers(kind == Kind::Hierarchical ? 1 : 4));
+            QVERIFY(haveSameSettings(few.baseline.value_or(Baseline()).scenario,
+                few.request.withWorkers(16).adapted().scenario));
+        }
+    }
+
     void aBaselineWithoutTheChosenCompressionSaysSo() {
         const ScenarioRequest ring = WhatIfRequest(model("ResNet-50"), 0)
                                          .with(Kind::Ring)
