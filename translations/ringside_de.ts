@@ -11159,10 +11159,6 @@
         <translation>Allgather</translation>
     </message>
     <message>
-        <source>%1 between</source>
-        <translation>%1 dazwischen</translation>
-    </message>
-    <message>
         <source>allreduce</source>
         <translation>Allreduce</translation>
     </message>
@@ -11449,6 +11445,14 @@
     <message>
         <source>%1 in a ring</source>
         <translation>%1 im Ring</translation>
+    </message>
+    <message>
+        <source>%1 between nodes</source>
+        <translation>%1 zwischen den Knoten</translation>
+    </message>
+    <message>
+        <source>%1 between racks</source>
+        <translation>%1 zwischen den Racks</translation>
     </message>
 </context>
 <context>
@@ -21384,6 +21388,10 @@ bei %2</translation>
     <message>
         <source>The first step is being simulated.</source>
         <translation>Der erste Schritt wird simuliert.</translation>
+    </message>
+    <message>
+        <source>Each worker&apos;s compressed gradient passes once around the ring, and every worker sums them all.</source>
+        <translation>Der komprimierte Gradient jedes Workers läuft einmal um den Ring, und jeder Worker summiert alle.</translation>
     </message>
 </context>
 <context>

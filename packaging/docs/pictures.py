@@ -501,8 +501,8 @@ def tutorial_straggler(space: Workspace, path: Path) -> None:
 PICTURES: dict[str, Callable[[Workspace, Path], None]] = page_pictures() | {"run-tab.gif": run_tab} | {
     make.__name__.replace("_", "-") + ".png": make
     for make in (window, one_step, eager_sgd, faults, setup_bar, side_by_side, seeds, library, lessons, what_if,
-                 scaling, layouts, transformer, python, table_preview, memory, paper_batch, paper_send_order, paper_eager,
-                 paper_baselines, paper_accuracy, paper_drift, paper_federated, paper_models_measured,
+                 scaling, layouts, transformer, python, table_preview, memory, paper_batch, paper_send_order,
+                 paper_eager, paper_baselines, paper_accuracy, paper_drift, paper_federated, paper_models_measured,
                  paper_measured_epoch_time, paper_measured_throughput, paper_eager_measured, animation_ring,
                  animation_families, playground, torchrun, tutorial_one_bucket, tutorial_overlap, tutorial_straggler,
                  class_server, class_straggler, class_eager, class_price, tried, why, measured)}

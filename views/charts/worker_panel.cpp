@@ -22,6 +22,7 @@
 #include <QToolButton>
 
 #include <algorithm>
+#include <climits>
 #include <cmath>
 #include <functional>
 #include <tuple>
@@ -53,10 +54,6 @@ void paintBaselineOutline(QPainter& painter, const QRectF& bar, const Theme& the
     painter.setPen(
         QPen(theme.legible(theme.waiting, 3), std::max(1.0, bar.height() / 14), Qt::DashLine));
     painter.drawRect(QRectF(bar.toRect()).adjusted(0.5, 0.5, -0.5, -0.5));
-}
-
-double barTextSize(const QWidget& panel) {
-    return std::max<double>(minTextPixels, panel.fontInfo().pixelSize());
 }
 
 double medianWait(std::vector<WorkerWait> workers, double WorkerWait::*value) {
@@ -121,8 +118,20 @@ void WorkerPanel::refresh() {
     update();
 }
 
+/// Smaller than the font if the bars would otherwise take the chart's room.
+double WorkerPanel::barTextSize() const {
+    const double fitting
+        = m_heightLimit / (minStepBarsHeight + 1) / StageScene{.textSize = 1}.lineHeight();
+    return std::max(minTextPixels, std::floor(std::min<double>(fontInfo().pixelSize(), fitting)));
+}
+
 void WorkerPanel::placeSwitch() {
-    m_switch->resize(m_switch->sizeHint().width(), qRound(workerTextLine * fontInfo().pixelSize()));
+    const int pixels = std::min(fontInfo().pixelSize(), showsBars() ? int(barTextSize()) : INT_MAX);
+    if (QFont sized = font(); m_switch->fontInfo().pixelSize() != pixels) {
+        sized.setPixelSize(pixels);
+        m_switch->setFont(sized);
+    }
+    m_switch->resize(m_switch->sizeHint().width(), qRound(workerTextLine * pixels));
     m_switch->move(width() - m_switch->width(), 0);
 }
 
@@ -137,8 +146,10 @@ void WorkerPanel::setTheme(const Theme& theme) {
 }
 
 void WorkerPanel::setHeightLimit(int pixels) {
-    if (std::exchange(m_heightLimit, pixels) != pixels)
+    if (std::exchange(m_heightLimit, pixels) != pixels) {
         updateGeometry();
+        placeSwitch();
+    }
 }
 
 int WorkerPanel::rowCount() const {
@@ -151,7 +162,7 @@ int WorkerPanel::rowCount() const {
 
 QSize WorkerPanel::sizeHint() const {
     const int em = fontInfo().pixelSize();
-    if (const double line = StageScene{.textSize = barTextSize(*this)}.lineHeight(); showsBars())
+    if (const double line = StageScene{.textSize = barTextSize()}.lineHeight(); showsBars())
         return {10 * em,
             qRound(std::clamp(
                 1.0 * m_heightLimit, minStepBarsHeight * line, fullStepBarsHeight * line))};
@@ -403,7 +414,7 @@ void WorkerPanel::paintBars(QPainter& painter) const {
             moment.waits.push_back(worker.seconds / waits().elapsed);
     const double margin = workerMargin * fontInfo().pixelSize();
     const StepBarsScene picture = stepBarsScene(*bars(), moment,
-        QRectF(rect()).adjusted(margin, 1, -margin, 0), barTextSize(*this), m_switch->width());
+        QRectF(rect()).adjusted(margin, 1, -margin, 0), barTextSize(), m_switch->width());
     StageStyle style{m_theme, font()};
     paintScene(painter, style, picture.scene, {});
     for (std::size_t side = 0;

@@ -65,6 +65,7 @@ private:
 
     void refresh();
     void placeSwitch();
+    double barTextSize() const;
     void paintBars(QPainter& painter) const;
     void paintRows(QPainter& painter) const;
     int rowCount() const;

@@ -48,6 +48,13 @@ StageFrame idleFrame(const Scenario& scenario) {
 
 } // namespace
 
+static QString summaryOfSetup(const ArchitectureSettings& settings) {
+    return settings.kind == ArchitectureKind::Ring && settings.compression != Compression::None
+        ? StageView::tr("Each worker's compressed gradient passes once around the ring, and every "
+                        "worker sums them all.")
+        : architectureSummary(settings.kind);
+}
+
 StageView::StageView(QWidget* parent)
     : TellingWidget(parent) {
     StageAccessible::install();
@@ -98,7 +105,7 @@ void StageView::showIdle() {
         ? tr("The recorded calls of the script are simulated on this cluster.")
         : !supports(m_scenario, Capability::BuiltInMessages)
         ? tr("The workers communicate as your Python code says.")
-        : m_scenario.notes.empty() ? architectureSummary(m_scenario.architecture.kind)
+        : m_scenario.notes.empty() ? summaryOfSetup(m_scenario.architecture)
                                    : notesText(m_scenario);
     update();
 }

@@ -4,6 +4,7 @@
 #include "views/portable/scene/worker_places.h"
 
 #include <algorithm>
+#include <map>
 
 namespace ringside {
 
@@ -24,7 +25,7 @@ public:
         const double names = estimatedWidth(hopName(m_plan.hops()), scene.textSize) + 6;
         m_miniatures = m_grid.adjusted(m_grid.width() - side - names, 0, 0, 0);
         m_miniatureSide = side;
-        m_grid.setRight(m_miniatures.left() - 0.8 * scene.textSize);
+        m_grid = m_grid.adjusted(0, 0, -m_miniatures.width() - 0.8 * scene.textSize, 0);
     }
 
     void draw() const {
@@ -99,20 +100,24 @@ private:
         }
     }
 
-    /// Frames the miniature that the oldest unfinished hop leads to.
+    /// Frames the miniature of the hop in the title: the latest that has a message in transit.
     void markCurrentHop() const {
         if (m_miniatures.isEmpty() || m_input.index.buckets > 1)
             return;
-        std::vector<Lifetime> hops(std::size_t(m_plan.hops()), {Time::max(), {}});
+        std::map<Time, std::map<int, int>> changes; // of the messages in transit, by hop
         for (const MessageEvent& message : m_input.slice.messages) {
-            Lifetime& hop = hops[std::size_t(m_plan.transferOf(message).hop)];
-            hop = {std::min(hop.from, message.start), std::max(hop.until, message.delivered)};
+            const int hop = m_plan.transferOf(message).hop;
+            ++changes[message.start][hop];
+            --changes[message.delivered][hop];
         }
-        Time from;
-        for (int hop = 1; const Lifetime& time : hops) {
-            m_scene.outline(
-                miniatureOf(hop++).adjusted(-3, -3, 3, 3), Ink::Text, 2, time.within({from}));
-            from = std::max(from, time.until);
+        std::map<int, int> moving;
+        for (auto change = changes.begin(); change != changes.end(); ++change) {
+            for (const auto& [hop, count] : change->second)
+                if ((moving[hop] += count) == 0)
+                    moving.erase(hop);
+            if (!moving.empty())
+                m_scene.outline(miniatureOf(moving.rbegin()->first + 1).adjusted(-3, -3, 3, 3),
+                    Ink::Text, 2, {change->first, std::next(change)->first});
         }
     }
 

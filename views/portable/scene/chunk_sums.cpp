@@ -84,7 +84,8 @@ void ChunkCells::explain() const {
         {dotSymbol(Ink::Sending), SceneText::tr("message")}};
     const QRectF cell = m_place(0, 0);
     const bool hasNumbers = cell.height() >= minTextPixels
-        && chunkNumberWidth * cell.width() >= estimatedWidth(QStringLiteral("8"), minTextPixels);
+        && chunkNumberWidth * cell.width() - 2
+            >= estimatedWidth(QStringLiteral("8"), minTextPixels);
     if (m_workers <= maxNumberedWorkers)
         m_scene.captions = hasNumbers
             ? QStringList{SceneText::tr("Number: gradients summed. Frame: one message."),
@@ -115,7 +116,8 @@ void ChunkCells::drawMessage(std::size_t index) const {
     const QPointF back(0, lane.y2() > lane.y1() ? -side : side), arm(0.55 * side, 0);
     const QLineF left(lane.p2(), lane.p2() + back - arm), right(lane.p2(), lane.p2() + back + arm);
     if (m_workers <= maxNumberedWorkers) {
-        for (const auto& [ink, extra] : {std::pair{Ink::Panel, 2}, {Ink::Text, 0}}) // on dark cells too
+        for (const auto& [ink, extra] :
+            {std::pair{Ink::Panel, 2}, {Ink::Text, 0}}) // on dark cells too
             for (const QLineF& stroke : {lane, left, right})
                 m_scene.line(stroke, ink, width + extra, transit);
     } else {
@@ -142,8 +144,8 @@ void ChunkCells::drawSum(Rank rank, int chunk, int count, Lifetime lifetime) con
     const Ink shade = sumInk(count, m_workers);
     m_scene.box(cell, shade, lifetime);
     if (m_workers <= maxNumberedWorkers)
-        m_scene.text(columnsOf(cell, 1, 0, chunkNumberWidth), {QString::number(count)},
-            {textOnSum(shade)}, lifetime);
+        m_scene.text(columnsOf(cell, 1, 0, chunkNumberWidth).adjusted(2, 0, 0, 0),
+            {QString::number(count)}, {textOnSum(shade)}, lifetime);
 }
 
 void ChunkCells::drawBucket(int bucket) const {

@@ -95,10 +95,12 @@ private:
                 {rank, (rank + m_size) % m_workers}, QLineF(x, y, x + gap / (isPair() ? 1 : 2), y));
         }
         const QString rate = rackWords(m_input.scenario).between;
+        const QString between = m_input.scenario.cluster.gpusPerNode
+            ? SceneText::tr("%1 between nodes")
+            : SceneText::tr("%1 between racks");
         if (!isPair())
             return m_scene.text({m_scene.area.topLeft(), QSizeF(m_scene.area.width(), m_line)},
-                {rate.isEmpty() ? rate : SceneText::tr("%1 between").arg(rate)},
-                {Ink::Text, 0, true});
+                {rate.isEmpty() ? rate : between.arg(rate)}, {Ink::Text, 0, true});
         const QRectF line(rackOf(0).right() + 8, y - markSide() - 6 - m_line, gap - 16, m_line);
         m_scene.text(line.translated(0, -m_line), {rate}, {Ink::Text, 0, true});
         m_scene.text(line, {rackWords(m_input.scenario).note});

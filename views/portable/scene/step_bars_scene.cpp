@@ -143,7 +143,7 @@ private:
                 if (isSend != (span.state == NodeState::Send) || part.width() <= 0)
                     continue;
                 if (isSend && pattern.hasEvents)
-                    part.setWidth(std::max(part.width(), minWidth));
+                    part = part.adjusted(0, 0, std::max(0.0, minWidth - part.width()), 0);
                 if (std::lround(part.right()) > std::lround(part.left()))
                     m_scene.box(part, inkOfState(span.state));
             }
@@ -191,7 +191,7 @@ private:
             m_scene.box({free.left(), free.center().y() - side / 2, side, side}, ink);
             m_scene.text({free.left() + indent, free.top(), widthOf(text), free.height()}, {text},
                 {.align = -1});
-            free.setLeft(free.left() + indent + widthOf(text) + 0.5 * m_line);
+            free = free.adjusted(indent + widthOf(text) + 0.5 * m_line, 0, 0, 0);
         }
     }
 
@@ -206,13 +206,13 @@ private:
         const auto workers = static_cast<int>(waits.size());
         for (Rank worker = 0; worker < workers; ++worker) {
             QRectF cell = columnsOf(cells, workers, worker);
-            cell.setWidth(cell.width() - (cell.width() > 8 ? 2 : 0));
+            cell = cell.adjusted(0, 0, cell.width() > 8 ? -2 : 0, 0);
             const double share = std::clamp(waits[static_cast<std::size_t>(worker)], 0.0, 1.0);
             const QString name = shortName(worker, workers);
             if (const double named = widthOf(shortName(workers - 1, workers));
                 cell.width() > named + 12) {
                 m_scene.text({cell.topLeft(), QSizeF(named, cell.height())}, {name}, {.align = 1});
-                cell.setLeft(cell.left() + named + 2);
+                cell = cell.adjusted(named + 2, 0, 0, 0);
             }
             m_scene.box(cell, Ink::Inactive);
             if (share * cell.height() >= 0.5)
