@@ -76,7 +76,7 @@ class Answer(Case):
         command = ('simulate first-run --architecture ps --set epochs=2 '
                    '--set changes=[{"at":{"cluster_s":2},"path":"cluster.latency_s","value":0.05}]')
         seconds = self.json(command)["whole_epoch_s"]
-        slow = self.line("simulate first-run --architecture ps --set latency=50ms")
+        slow = self.line("simulate first-run --architecture ps --set epochs=2 --set latency=50ms")
         self.assertEqual(self.line(command), slow.split(":")[0])
         self.assertIn(f" {seconds:.3g} s per epoch (mean over the run)", self.line(command, "phase"))
         self.assertIn("change", self.line(command, "verdict"))

@@ -113,8 +113,8 @@ private:
         std::map<int, int> moving;
         for (auto change = changes.begin(); change != changes.end(); ++change) {
             for (const auto& [hop, count] : change->second)
-                if ((moving[hop] += count) == 0)
-                    moving.erase(hop);
+                moving[hop] += count;
+            std::erase_if(moving, [](const auto& hop) { return hop.second == 0; });
             if (!moving.empty())
                 m_scene.outline(miniatureOf(moving.rbegin()->first + 1).adjusted(-3, -3, 3, 3),
                     Ink::Text, 2, {change->first, std::next(change)->first});
