@@ -57,7 +57,10 @@ class Lab {
     $('suggestion').hidden = shell.address.has('scenario');
     this.#tried.select(this.edited.scenario, false);
     const wasTrained = shell.address.has('trained');
-    if (this.#isPair) this.#rearrange(() => this.#beginPair());
+    if (this.#isPair) {
+      showRuns(false); // the player starts before the baseline is simulated
+      this.#rearrange(() => this.#beginPair());
+    }
     (this.#applying ?? this.#showChange()).then(() => { if (wasTrained) this.#train(); });
     play(!calm.matches);
   }
