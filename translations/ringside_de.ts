@@ -11259,52 +11259,8 @@
         <translation>Gewichte werden gesammelt, benutzt und freigegeben.</translation>
     </message>
     <message>
-        <source>Version of the weights</source>
-        <translation>Version der Gewichte</translation>
-    </message>
-    <message>
-        <source>Version</source>
-        <translation>Version</translation>
-    </message>
-    <message>
-        <source>age</source>
-        <translation>Alter</translation>
-    </message>
-    <message>
-        <source>steps ahead</source>
-        <translation>Vorsprung</translation>
-    </message>
-    <message>
-        <source>ahead</source>
-        <translation>voraus</translation>
-    </message>
-    <message>
-        <source>step</source>
-        <translation>Schritt</translation>
-    </message>
-    <message>
-        <source>gradient</source>
-        <translation>Gradient</translation>
-    </message>
-    <message>
         <source>weights</source>
         <translation>Gewichte</translation>
-    </message>
-    <message>
-        <source>Staleness bound %1: a worker waits rather than get further ahead of the slowest.</source>
-        <translation>Staleness-Schranke %1: Wer dem Langsamsten weiter voraus wäre, wartet.</translation>
-    </message>
-    <message>
-        <source>Staleness bound: %1</source>
-        <translation>Staleness-Schranke: %1</translation>
-    </message>
-    <message>
-        <source>Age: the server&apos;s updates since a worker&apos;s version. No staleness bound.</source>
-        <translation>Alter: Updates des Servers seit der Version eines Workers. Keine Staleness-Schranke.</translation>
-    </message>
-    <message>
-        <source>No staleness bound</source>
-        <translation>Keine Staleness-Schranke</translation>
     </message>
     <message>
         <source>%1 of %2</source>
@@ -11383,14 +11339,6 @@
         <translation>%1 Token/s, MFU %2</translation>
     </message>
     <message>
-        <source>at S0:</source>
-        <translation>bei S0:</translation>
-    </message>
-    <message>
-        <source>at the server:</source>
-        <translation>beim Server:</translation>
-    </message>
-    <message>
         <source>Underlined: every second virtual stage. Each one stores its own micro-batches.</source>
         <translation>Unterstrichen: jede zweite virtuelle Stufe. Jede speichert eigene Mikro-Batches.</translation>
     </message>
@@ -11453,6 +11401,126 @@
     <message>
         <source>%1 between racks</source>
         <translation>%1 zwischen den Racks</translation>
+    </message>
+    <message>
+        <source>gradients</source>
+        <translation>Gradienten</translation>
+    </message>
+    <message>
+        <source>optimizer</source>
+        <translation>Optimierer</translation>
+    </message>
+    <message>
+        <source>%1 of the model each</source>
+        <translation>je %1 des Modells</translation>
+    </message>
+    <message>
+        <source>%1 each</source>
+        <translation>je %1</translation>
+    </message>
+    <message>
+        <source>1 GPU</source>
+        <translation>1 GPU</translation>
+    </message>
+    <message>
+        <source>%1 full copies</source>
+        <translation>%1 ganze Kopien</translation>
+    </message>
+    <message>
+        <source>optimizer sharded</source>
+        <translation>Optimierer verteilt</translation>
+    </message>
+    <message>
+        <source>optimizer and gradients sharded</source>
+        <translation>Optimierer und Gradienten verteilt</translation>
+    </message>
+    <message>
+        <source>weights whole</source>
+        <translation>Gewichte ganz</translation>
+    </message>
+    <message>
+        <source>What each GPU holds</source>
+        <translation>Was jede GPU speichert</translation>
+    </message>
+    <message>
+        <source>%1: too much</source>
+        <translation>%1: zu viel</translation>
+    </message>
+    <message>
+        <source>This setup</source>
+        <translation>Dieses Setup</translation>
+    </message>
+    <message>
+        <source>Baseline</source>
+        <translation>Vergleichsbasis</translation>
+    </message>
+    <message>
+        <source>capacity</source>
+        <translation>Kapazität</translation>
+    </message>
+    <message>
+        <source>limit</source>
+        <translation>Grenze</translation>
+    </message>
+    <message>
+        <source>%1 (%2) needs %3 per GPU.</source>
+        <translation>%1 (%2) braucht %3 pro GPU.</translation>
+    </message>
+    <message>
+        <source>With Adam in mixed precision, and without activations.</source>
+        <translation>Mit Adam in gemischter Genauigkeit, ohne Aktivierungen.</translation>
+    </message>
+    <message>
+        <source>Peak memory with fused kernels; a column for each stage.</source>
+        <translation>Spitzenbedarf mit fusionierten Kerneln; eine Säule pro Stufe.</translation>
+    </message>
+    <message>
+        <source>A column for each stage.</source>
+        <translation>Eine Säule pro Stufe.</translation>
+    </message>
+    <message>
+        <source>Peak memory with fused kernels; all GPUs hold as much.</source>
+        <translation>Spitzenbedarf mit fusionierten Kerneln; auf allen GPUs gleich.</translation>
+    </message>
+    <message>
+        <source>Peak memory with fused kernels.</source>
+        <translation>Spitzenbedarf mit fusionierten Kerneln.</translation>
+    </message>
+    <message>
+        <source>The weights, as W0 has them</source>
+        <translation>Die Gewichte, wie W0 sie hat</translation>
+    </message>
+    <message>
+        <source>The weights on W0</source>
+        <translation>Die Gewichte auf W0</translation>
+    </message>
+    <message>
+        <source>%1 layers, from the top</source>
+        <translation>%1 Schichten, von oben</translation>
+    </message>
+    <message>
+        <source>keeps all of them</source>
+        <translation>behält alle</translation>
+    </message>
+    <message>
+        <source>keeps 1/%1 of them</source>
+        <translation>behält 1/%1 davon</translation>
+    </message>
+    <message>
+        <source>in use</source>
+        <translation>in Gebrauch</translation>
+    </message>
+    <message>
+        <source>gathered from %1 GPUs, used, freed</source>
+        <translation>von %1 GPUs geholt, benutzt, freigegeben</translation>
+    </message>
+    <message>
+        <source>gathered, used, freed</source>
+        <translation>geholt, benutzt, freigegeben</translation>
+    </message>
+    <message>
+        <source>gathered</source>
+        <translation>geholt</translation>
     </message>
 </context>
 <context>
@@ -12852,6 +12920,57 @@
         <source>chunk passed 1 to %1 workers</source>
         <translation>Chunk war bei 1 bis %1 Workern</translation>
     </message>
+    <message>
+        <source>the model does not fit, so it cannot be trained</source>
+        <translation>das Modell passt nicht und lässt sich nicht trainieren</translation>
+    </message>
+    <message>
+        <source>out of memory</source>
+        <translation>zu wenig Speicher</translation>
+    </message>
+    <message>
+        <source>dropped %1×</source>
+        <translation>verworfen %1×</translation>
+    </message>
+    <message>
+        <source>residual %1×</source>
+        <translation>Residuum %1×</translation>
+    </message>
+    <message>
+        <source>Replay of step %1: %2</source>
+        <translation>Wiedergabe, Schritt %1: %2</translation>
+    </message>
+    <message>
+        <source>No staleness bound</source>
+        <translation>Keine Staleness-Schranke</translation>
+    </message>
+    <message>
+        <source>updates on arrival</source>
+        <translation>Update bei Ankunft</translation>
+    </message>
+    <message>
+        <source>Staleness bound %1</source>
+        <translation>Staleness-Schranke %1</translation>
+    </message>
+    <message>
+        <source>steps ahead of the slowest</source>
+        <translation>Schritte vor dem langsamsten</translation>
+    </message>
+    <message numerus="yes">
+        <source>at most %n step(s) ahead of the slowest</source>
+        <translation>
+            <numerusform>höchstens %n Schritt vor dem langsamsten</numerusform>
+            <numerusform>höchstens %n Schritte vor dem langsamsten</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>age %1</source>
+        <translation>Alter %1</translation>
+    </message>
+    <message>
+        <source>gradient, age in updates</source>
+        <translation>Gradient, Alter in Updates</translation>
+    </message>
 </context>
 <context>
     <name>StalenessFigure</name>
@@ -13067,6 +13186,14 @@
     <message>
         <source>%1, and the server&apos;s queue</source>
         <translation>%1 und die Warteschlange des Servers</translation>
+    </message>
+    <message>
+        <source>%1 to other nodes</source>
+        <translation>%1 an andere Knoten</translation>
+    </message>
+    <message>
+        <source>Memory per worker</source>
+        <translation>Speicher pro Worker</translation>
     </message>
 </context>
 <context>

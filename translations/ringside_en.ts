@@ -269,6 +269,13 @@
             <numerusform>for %n local steps</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>at most %n step(s) ahead of the slowest</source>
+        <translation>
+            <numerusform>at most %n step ahead of the slowest</numerusform>
+            <numerusform>at most %n steps ahead of the slowest</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>StudyConditions</name>

@@ -60,7 +60,7 @@ bool exportAnimation(const std::vector<std::string>& runFiles, const std::string
         && ending != QStringLiteral("png") && ending != QStringLiteral("pdf"))
         throw ScenarioError(
             "--to", "must end with .mp4, .gif, .png or .pdf for an animation, got " + path);
-    const StepRange range = filmFrom(options.rounds.value_or("1"));
+    StepRange range = filmFrom(options.rounds.value_or("1"));
     AnimationStyle style = styleFrom(options);
     style.stopsOnly = ending == QStringLiteral("pdf");
     style.timeline = options.timeline;
@@ -71,6 +71,9 @@ bool exportAnimation(const std::vector<std::string>& runFiles, const std::string
     runs.reserve(runFiles.size());
     for (const std::string& file : runFiles)
         runs.push_back({.file = file});
+    readAnimatedRuns(runs);
+    if (!options.rounds && runs.size() == 1) // several runs start together only in their first
+        range.first = range.last = runs.front().typicalStep;
     readAnimatedSteps(runs, range.first, range.last);
     if (std::ssize(runs.front().slices) != range.last - range.first + 1)
         throw ScenarioError("--rounds",

@@ -2,6 +2,7 @@
 #include "engine/simulated/step_pattern.h"
 
 #include "engine/scenario/cluster/stragglers.h"
+#include "engine/scenario/cluster/topology.h"
 #include "engine/sim/simulation.h"
 #include "engine/strategies/run_plan.h"
 
@@ -16,6 +17,9 @@ namespace {
 /// The states and the sent messages of one node.
 class NodeTrace {
 public:
+    explicit NodeTrace(int rackSize)
+        : m_rackSize(rackSize) { }
+
     void add(const StateEvent& event) {
         m_states.push_back(event);
         if (event.state == NodeState::Compute)
@@ -84,9 +88,12 @@ private:
             if (firstReceivers.try_emplace(message.queued, message.to).first->second == message.to)
                 pattern.hopStarts.push_back(window.shareAt(message.start));
             pattern.bytes += message.bytes.value / steps;
+            if (message.from / m_rackSize != message.to / m_rackSize)
+                pattern.bytesToOtherRacks += message.bytes.value / steps;
         }
     }
 
+    int m_rackSize;
     std::vector<StateEvent> m_states;
     std::vector<MessageEvent> m_sent;
     std::map<Step, Time> m_stepStarts;
@@ -94,8 +101,9 @@ private:
 
 class WorkerTraces final : public TraceSink {
 public:
-    explicit WorkerTraces(int workers)
-        : m_workers(static_cast<std::size_t>(workers)) { }
+    explicit WorkerTraces(const Scenario& scenario)
+        : m_workers(
+            static_cast<std::size_t>(scenario.cluster.workers), NodeTrace(rackSize(scenario))) { }
     void message(const MessageEvent& event) override { add(event.from, event); }
     void state(const StateEvent& event) override { add(event.node, event); }
     void step(const StepEvent& /*event*/) override { }
@@ -145,7 +153,7 @@ StepPattern simulateStepPattern(Scenario scenario, const PatternOptions& options
     const Step period = localStepCount(scenario.architecture);
     const Step least = std::max(options.shownSteps, period) + 3 * period;
     scenario.training.steps = std::max(least, options.simulatedSteps / period * period);
-    WorkerTraces traces(scenario.cluster.workers);
+    WorkerTraces traces(scenario);
     const RunPlan plan = planOf(scenario, options.samples, 0);
     Simulation simulation(scenario, plan, nullptr, traces);
     simulation.run(options.keepGoing);

@@ -25,6 +25,7 @@ struct StepPattern {
     std::vector<Span> hiddenSends; ///< during computation
     std::vector<double> stepStarts, hopStarts;
     double bytes = 0; ///< that it sends per step
+    double bytesToOtherRacks = 0;
 };
 
 struct PatternOptions {

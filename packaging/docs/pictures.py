@@ -347,10 +347,11 @@ def transformer(space: Workspace, path: Path) -> None:
     with space.projector("--scenario", "llama-3-8b", "--run") as gui:
         gui.do("action", "Present")
         gui.wait_for("tokens/s")
-        for control, choice in ("ZeRO stage", "ZeRO stage 2"), ("ZeRO stage", "ZeRO stage 1"), ("Architecture", "Ring"):
+        for choice, answer in ("Ring", "Out of memory"), ("Fully sharded", "Fits"):
             time.sleep(3)
-            gui.do("choose", control, choice)
-        gui.wait_for("Out of memory")
+            gui.do("choose", "Architecture", choice)
+            gui.wait_for(answer)
+        time.sleep(5)
         grab(gui, path)
 
 

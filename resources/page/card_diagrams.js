@@ -46,15 +46,14 @@ function paintStacks(area) {
   fillPart(area, [x - k, y - 2 * k, w + 2 * k, h + 4 * k], ink('panel'));
   stacks.forEach((count, i) => {
     fillPart(area, [x + i * pitch + gap, y, pitch - 2 * gap, h], sumColours(count, all)[0]);
-    paintSumCount(area.pen, count, all, [x + (i + 0.5) * pitch, y + h / 2, pitch - 2 * gap, h, k]);
+    if (!area.look.contribution) paintSumCount(area.pen, count, all, [x + (i + 0.5) * pitch, y + h / 2, pitch - 2 * gap, h, k]);
   });
 }
 
 /** @param {CardArea} area */
 function paintTrack(area) {
-  const { pen, k, text, look } = area, [step, cells, whole] = look.numbers, [x, y, all, h] = barOf(area.rect), w = 0.73 * all;
+  const { look } = area, [cells, whole] = look.numbers, [x, y, w, h] = barOf(area.rect);
   const done = whole + (look.activity === 0 ? look.done : 0);
-  paintFitted(pen, String(step), [x + all, y + h / 2, 0.7 * h + k, all - w - 2 * k], text, 'end');
   if (cells > 16) paintProgress(area, [x, y, w, h], done / cells);
   else for (let cell = 0; cell < cells; ++cell) paintProgress(area, [x + cell * w / cells, y, 0.84 * w / cells, h], done - cell);
 }
@@ -73,7 +72,7 @@ function paintResidual(area) {
  * @param {number[]} place centre x, centre y, diameter, inner radius in diameters, scale
  * @param {NodeLook} look
  */
-function paintSectors(pen, [x, y, d, inner, k], { diagram, numbers, activity, done }) {
+function paintSectors(pen, [x, y, d, inner, k], { diagram, numbers, activity, done, contribution }) {
   const { outer } = symbols.round;
   /** @type {(radius: number, turns: number) => number[]} */
   const point = (radius, turns) => [x + radius * d * Math.sin(2 * Math.PI * turns), y - radius * d * Math.cos(2 * Math.PI * turns)];
@@ -88,12 +87,12 @@ function paintSectors(pen, [x, y, d, inner, k], { diagram, numbers, activity, do
     pen.stroke(disc(x, y, (outer + inner) / 2 * d), ink('panel'), size + (inner === symbols.round.inner ? 1.4 * symbols.round.gap * d : 0));
     stacks.forEach((count, i) => {
       fillCell(i, stacks.length, 1, sumColours(count, all)[0]);
-      paintSumCount(pen, count, all, [...point((outer + inner) / 2, (i + 0.5) / stacks.length), size, size, k]);
+      if (!contribution) paintSumCount(pen, count, all, [...point((outer + inner) / 2, (i + 0.5) / stacks.length), size, size, k]);
     });
     return;
   }
-  const progress = diagram === 't' ? (numbers[2] + (activity === 0 ? done : 0)) / numbers[1] : diagram === 'b' ? numbers[0] / 1000 : done;
-  const cells = diagram === 't' && numbers[1] <= 16 ? numbers[1] : 1;
+  const progress = diagram === 't' ? (numbers[1] + (activity === 0 ? done : 0)) / numbers[0] : diagram === 'b' ? numbers[0] / 1000 : done;
+  const cells = diagram === 't' && numbers[0] <= 16 ? numbers[0] : 1;
   for (let cell = 0; cell < cells; ++cell) {
     fillCell(cell, cells, 1, ink('panel'));
     fillCell(cell, cells, clamp(progress * cells - cell, 0, 1), ink('neutral'));
@@ -110,8 +109,7 @@ function paintRoundDiagram({ pen, look, k, text, rect: [left, top, d] }) {
   if (look.diagram) paintSectors(pen, [x, y, d, inner, k], look);
   if (look.diagram !== 'p' || look.activity !== 0) paintSymbol(pen, style.icon, x, y - Math.max(step, 10), sizes.icon * d);
   [look.name, look.name.slice(1)].some(name => paintFitted(pen, name, [x, y, sizes.name * d, 1.7 * sizes.inner * d], text, 'center'));
-  const note = look.diagram === 't' && !waits ? String(look.numbers[0]) : look.note;
-  if (!wide && step >= MIN_TEXT) paintFitted(pen, note, [x, y + step, sizes.note * d, 1.6 * inner * d], text, 'center', false);
+  if (!wide && step >= MIN_TEXT) paintFitted(pen, look.note, [x, y + step, sizes.note * d, 1.6 * inner * d], text, 'center', false);
 }
 
 /**

@@ -9,6 +9,7 @@
  * @property {string} [title]
  * @property {number} activity
  * @property {number} flags
+ * @property {number} contribution 0 outside eager-SGD
  * @property {number} done
  * @property {string} action
  * @property {string} note
@@ -96,24 +97,57 @@ function paintCard(pen, [rect, style, k, metrics], look) {
     DIAGRAMS[look.diagram]({ pen, look, k, text, rect: [left, y + diagramTop, inner, h - diagramTop - band - 3 * k] });
 }
 
+/** @typedef {{w: number, h: number, cards: CardPlace[], reserved: number[][]}} PillLayout */
+
 /**
- * The straggler's badge above a card, and its role or machine below.
- * @param {Pen} pen
- * @param {CardPlace} card
- * @param {NodeLook} look
- * @param {number} width of the picture
+ * Whether a label covers neither a card, apart from the rim of its own, nor a rectangle that is taken.
+ * @param {number[]} rect
+ * @param {CardPlace} own
+ * @param {CardPlace[]} cards
+ * @param {number[][]} taken
  */
-function paintPills(pen, [[x, y, w, h], style, scale], look, width) {
-  const k = Math.max(0.85, scale * (style === FULL_CARD || style === ROUND_CARD ? 1 : 0.85)), small = style >= WORDS_CARD;
-  const pill = (/** @type {string} */ text, /** @type {number} */ middle, /** @type {boolean} */ straggler) => {
-    const size = Math.max(MIN_TEXT, (straggler ? 11.5 : 10) * k), half = widthOf(text, size, true) / 2 + 0.7 * size;
-    const offset = x + w / 2 - width / 2, reach = 0.58 * w + half;
-    const outward = style === ROUND_CARD && Math.abs(offset) >= w ? Math.sign(offset) : 0, beside = outward && Math.abs(offset) + reach + half <= width / 2;
-    const centre = beside ? [x + w / 2 + outward * reach, y + h / 2 + (straggler ? -0.7 : 0.7) * size] : [x + w / 2 + outward * 0.8 * half, middle];
-    paintPill(pen, text, [...centre, size, width], straggler);
-  };
-  if (look.badge) pill(style === DOT_CARD ? `${look.name} ${look.badge}` : look.badge, small && y < 14 * k ? y + h + 11 * k : y - (small ? 9 : 6) * k, true);
-  if (look.footer && !small) pill(look.footer, y + h + 5 * k, false);
+function isFreePlace([x, y, w, h], own, cards, taken) {
+  /** @type {(other: number[], rim?: number) => boolean} */
+  const meets = ([left, top, wide, high], rim = 0) => x < left + wide - rim && left + rim < x + w && y < top + high - rim && top + rim < y + h;
+  return !taken.some(rect => meets(rect)) && !cards.some(card => {
+    const [[left, top, wide, high], style] = card, rim = card === own ? Math.max(4, 0.09 * high) : 0, a = left + wide / 2, b = top + high / 2;
+    return style === ROUND_CARD || style === DOT_CARD ? Math.hypot(clamp(a, x, x + w) - a, clamp(b, y, y + h) - b) < wide / 2 - rim : meets(card[0], rim);
+  });
+}
+
+/**
+ * The places to try for a label, in the order of views/stage/card_pills.cpp.
+ * @param {CardPlace} card
+ * @param {number[]} label its width and height, and -1 to prefer a place above the card or 1 below it
+ * @param {PillLayout} layout
+ */
+function pillPlaces([[x, y, w, h], style], [wide, high, side], layout) {
+  const offset = x + w / 2 - layout.w / 2, out = offset < 0 ? -1 : 1;
+  const beside = out * (0.58 * w + wide / 2), shift = out * wide / 2, rim = side * (h / 2 + 0.35 * high);
+  const places = [[0, rim], [shift, rim], [0, -rim], [shift, -rim], [beside, 0], [beside, rim], [-shift, rim], [-shift, -rim], [-beside, 0],
+    [0, rim + side * high], [0, -rim - side * high]];
+  if (style === ROUND_CARD && Math.abs(offset) >= w) places.unshift([beside, 0.55 * side * high]);
+  return places.map(([dx, dy]) => [clamp(x + (w - wide) / 2 + dx, 0, layout.w - wide), clamp(y + (h - high) / 2 + dy, -4, layout.h + 2 - high), wide, high]);
+}
+
+/**
+ * The stragglers' badges, and then the roles and machines. A label without a free place is left out.
+ * @param {Pen} pen
+ * @param {NodeLook[]} looks
+ * @param {PillLayout} layout
+ */
+function paintPills(pen, looks, layout) {
+  const taken = [...layout.reserved, ...(looks.some(look => look.contribution) ? layout.cards.map(card => card[4]) : [])];
+  for (const isBadge of [true, false]) layout.cards.forEach((card, node) => {
+    const [, style, scale] = card, { name, badge, footer } = looks[node], words = isBadge ? badge : footer;
+    if (!words || (!isBadge && style >= WORDS_CARD)) return;
+    const text = style === DOT_CARD ? `${name} ${words}` : words, k = Math.max(0.85, scale * (style === FULL_CARD || style === ROUND_CARD ? 1 : 0.85));
+    const size = Math.max(MIN_TEXT, (isBadge ? 11.5 : 10) * k), high = 1.25 * size;
+    const place = pillPlaces(card, [widthOf(text, size, true) + high, high, isBadge ? -1 : 1], layout).find(rect => isFreePlace(rect, card, layout.cards, taken));
+    if (!place) return;
+    taken.push(place);
+    paintPill(pen, text, [place[0] + place[2] / 2, place[1] + high / 2, size, layout.w], isBadge);
+  });
 }
 
 /**

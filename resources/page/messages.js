@@ -2,13 +2,13 @@
 // Messages in transit, as views/stage/message_marks.cpp places and draws them.
 
 /**
- * @typedef {{from: number, to: number, tree: number, mark: number, compressed: number, label: string, bytes: number, slices: number,
+ * @typedef {{from: number, to: number, tree: number, mark: number, isSum: number, label: string, bytes: number, number: number,
  *   start: number, first: number, end: number}} Message
  * @typedef {{x: number, y: number, dx: number, dy: number, length: number}} Lane
- * @typedef {{message: Message, x: number, y: number, dx: number, dy: number, radius: number, count: number}} PlacedMark
- * @typedef {{paths: Map<number, Lane>, trunks: Lane[], cards: CardPlace[], markScale: number, dotRadius: number,
+ * @typedef {{message: Message, x: number, y: number, dx: number, dy: number, radius: number, reach: number, count: number}} PlacedMark
+ * @typedef {{paths: Map<number, Lane>, trunks: Lane[], cards: CardPlace[], markScale: number, dotRadius: number, gradientRadius: number,
  *   k: number, twoWay: boolean, mesh: boolean, labels: boolean}} MessageLayout
- * @typedef {{messages: Message[], largest: number, stackHeight: number,
+ * @typedef {{messages: Message[], stackHeight: number,
  *   run: {workers: number, gradientBytes: number, secondsPerByte: number}}} MessageRound
  */
 
@@ -71,14 +71,18 @@ function separate(marks) {
 function marksAt(round, t, layout) {
   const moving = round.messages.filter(message => message.start <= t && t < message.end), { gradientBytes } = round.run;
   const crowd = moving.length > 24 || layout.markScale < 0.5 || layout.cards[0][1] === DOT_CARD, bundles = new Map();
+  const [exponent, minimum, minLabelled, dash] = symbols.messageSizes;
   /** @type {PlacedMark[]} */
   const marks = [];
   for (const message of moving) {
     const lane = layout.paths.get(laneOf(message)), control = message.mark === TRIANGLE;
     if (!lane) continue;
     const position = (t - message.start) / (message.end - message.start);
-    const radius = crowd ? layout.dotRadius : (control ? 8 : 16 * (0.8 + 0.2 * Math.min(1, message.bytes / gradientBytes))) * layout.markScale;
-    const mark = { message, x: 0, y: 0, dx: 0, dy: 0, radius, count: 1 }, inset = Math.min(radius, lane.length / 3);
+    const share = gradientBytes ? Math.min(1, message.bytes / gradientBytes) : 1;
+    const wanted = layout.gradientRadius * Math.max(share ** exponent, layout.labels && !message.isSum ? minLabelled : minimum);
+    const radius = crowd ? layout.dotRadius : control ? 8 * layout.markScale : Math.min(wanted, 16 * layout.markScale);
+    const reach = crowd && !control ? Math.max(0, Math.min(dash * wanted, lane.length) / 2 - radius) : 0;
+    const mark = { message, x: 0, y: 0, dx: 0, dy: 0, radius, reach, count: 1 }, inset = Math.min(radius, lane.length / 3) + reach;
     if (layout.trunks.length) placeInStar(mark, { lane, position, moving }, round, layout);
     else moveAlong(mark, lane, inset + (lane.length - 2 * inset) * position);
     const sum = crowd ? bundles.get(lane) : null;
@@ -94,16 +98,12 @@ function marksAt(round, t, layout) {
 /**
  * @param {Pen} pen
  * @param {PlacedMark} mark
- * @param {MessageRound} round
  * @param {boolean} labelled
  */
-function paintMessage(pen, { message, x, y, radius }, round, labelled) {
+function paintMessage(pen, { message, x, y, radius }, labelled) {
   const h = 2 * radius, { label, mark } = message;
   if (mark === TRIANGLE) paintSymbol(pen, symbols.control, x, y, h);
-  else if (message.compressed) {
-    paintSymbol(pen, symbols.compressed, x, y, h);
-    pen.fill(disc(x, y, radius * Math.sqrt(message.bytes / Math.max(round.largest, round.run.gradientBytes))), ink('sending'));
-  } else if (message.slices && label[0] === 'c') paintSymbol(pen, symbols.message, x, y, h, label.slice(1));
+  else if (message.isSum || message.number >= 0) paintSymbol(pen, symbols.message, x, y, h, message.number >= 0 ? String(message.number) : '');
   else if (mark === SQUARE) paintSymbol(pen, symbols.weights, x, y, h, labelled ? label : 'w');
   else paintSymbol(pen, symbols.message, x, y, h, labelled ? label : '');
 }
@@ -125,9 +125,13 @@ function paintTip(pen, { x, y, dx, dy, radius }) {
  */
 function paintMarks(pen, round, t, layout) {
   const { marks, crowd } = marksAt(round, t, layout);
-  if (marks.length <= 64) for (const mark of marks) if (mark.message.mark !== TRIANGLE) paintTip(pen, mark);
+  /** @type {(mark: PlacedMark, sign: number) => {x: number, y: number}} */
+  const end = ({ x, y, dx, dy, reach }, sign) => ({ x: x + sign * dx * reach, y: y + sign * dy * reach });
+  if (marks.length <= 64) for (const mark of marks) if (mark.message.mark !== TRIANGLE) paintTip(pen, { ...mark, ...end(mark, 1) });
   for (const mark of marks) {
-    if (crowd) pen.fill(disc(mark.x, mark.y, mark.radius), ink('sending'));
-    else paintMessage(pen, mark, round, layout.labels);
+    if (!crowd) { paintMessage(pen, mark, layout.labels); continue; }
+    const back = end(mark, -1), front = end(mark, 1);
+    if (mark.reach) pen.stroke(line(back.x, back.y, front.x, front.y), ink('sending'), 2 * mark.radius);
+    pen.fill(disc(back.x, back.y, mark.radius) + (mark.reach ? disc(front.x, front.y, mark.radius) : ''), ink('sending'));
   }
 }

@@ -11,7 +11,7 @@ const counted = number => String(number).replace(/\B(?=(\d{3})+$)/g, page.text.t
 const sumOf = list => list.reduce((sum, one) => sum + one, 0);
 const WAIT = 0, COMPUTE = 1, SEND = 2, UPDATE = 3, FINISHED = 4;
 const SQUARE = 1, TRIANGLE = 2; // the marks of weights and of control messages
-const CONTROL = 4, COMPRESSED = 16; // flags of a message
+const CONTROL = 4, SUM = 16; // flags of a message
 const COMMUNICATES = 1, CULPRIT = 2; // flags of a card
 const DEAD = 5; // an activity
 
@@ -58,14 +58,13 @@ class Run {
     const round = { run: this, index, number, begin, length, scenes, schedule: row[14], messageSeconds: row[16], stackHeight: m[9], lastComputes: s[3],
       servers: this.names.map((_, node) => node >= this.workers),
       updates: updates.map(i => times[i]), stops: running(row[15]).map(time => time * this.unit),
-      messages: m[0].map((from, i) => ({ from, to: m[1][i], mark: m[2][i] & 3, control: m[2][i] & CONTROL, tree: m[2][i] >> 3 & 1, compressed: m[2][i] & COMPRESSED, label: this.words[m[3][i]],
-        bytes: m[4][i], slices: m[5][i], start: times[starts[i]], end: times[starts[i] + m[7][i]], first: times[starts[i] + m[8][i]] })),
+      messages: m[0].map((from, i) => ({ from, to: m[1][i], mark: m[2][i] & 3, control: m[2][i] & CONTROL, tree: m[2][i] >> 3 & 1, isSum: m[2][i] & SUM, label: this.words[m[3][i]],
+        bytes: m[4][i], number: m[5][i] - 1, start: times[starts[i]], end: times[starts[i] + m[7][i]], first: times[starts[i] + m[8][i]] })),
       states: this.names.map(() => []), looks: this.names.map(() => []),
       heads: heads.map(([i, [text, hop, phase, since]]) => ({ at: times[i], text: this.words[text], hop: this.words[hop], phase: this.words[phase], since: times[since] })),
       cuts: cuts.map(([i, links]) => ({ at: times[i], links })) };
     s[0].forEach((node, i) => round.states[node].push({ at: times[s[1][i]], state: s[2][i] & 7, left: s[2][i] > 7 }));
     running(lookTimes).forEach((i, k) => round.looks[lookNodes[k]].push({ at: times[i], look: this.looks[looks[k]] }));
-    round.largest = Math.max(1, ...round.messages.map(message => message.bytes));
     const lengths = round.messages.map(message => message.end - message.start).sort((a, b) => a - b);
     round.typical = lengths[lengths.length >> 1] || 0;
     return round;

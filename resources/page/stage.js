@@ -131,7 +131,7 @@ function paintStage(pen, round, t, layout, over) {
   layout.cards.forEach((card, node) => paintCard(pen, card, looks[node]));
   if (layout.captions) paintNotes(pen, looks, layout);
   else if (run.workers <= 8 || looks.filter(look => look.badge).length <= 3) // more badges would hide the workers
-    layout.cards.forEach((card, node) => paintPills(pen, card, looks[node], layout.w));
+    paintPills(pen, looks, layout);
   paintContributions(pen, looks, layout);
   if (run.pointed >= 0) paintPointer(pen, layout.cards[run.pointed]);
   return looks;

@@ -10,7 +10,7 @@
 
 /**
  * @type {{inks: string[], activities: ActivityStyle[], contributions: KeyEntry[], freshAndStale: Sign, cut: KeyEntry,
- *   control: Sign, message: Sign, weights: Sign, compressed: Sign, tip: number[], sums: string[][], maxCountedSum: number,
+ *   control: Sign, message: Sign, weights: Sign, messageSizes: number[], tip: number[], sums: string[][], maxCountedSum: number,
  *   round: Record<string, number>}}
  */
 const symbols = page.symbols;

@@ -165,6 +165,40 @@ private slots:
         QCOMPARE(resets.count(), 0);
     }
 
+    /// The replay is held, so only a jump can leave its first step.
+    void theReplayMovesToATypicalStep() {
+        const LensPlayer& player = *m_window->bench().player;
+        choose("Architecture", "Local SGD");
+        start();
+        QVERIFY(eventually([&] { return player.hasSlice() && !player.slice().messages.empty(); }));
+        choose("Architecture", "Eager, majority");
+        QVERIFY(eventually([&] { return player.slice().round.step >= 15; }));
+        choose("Stragglers", "one straggler × 4");
+        QVERIFY(eventually([&] { return !session().store().changes().empty(); }));
+        const RunStore& store = session().store();
+        QVERIFY(eventually([&] { // the whole grid of rounds comes after the change
+            const Step first = player.slice().round.step - 15;
+            return store.rounds()[std::size_t(first)].begin >= store.changes().front().at;
+        }));
+    }
+
+    void aChoiceInTheLastQuarterStartsANewRun() {
+        for (const bool hasFault : {false, true}) {
+            start({"training.epochs=6"});
+            QVERIFY(trains());
+            if (hasFault)
+                session().order(
+                    {{"do", "fault"}, {"node", "worker-1"}, {"action", "slow"}, {"factor", 1.1}});
+            QVERIFY(eventually([&] { return session().store().epochIndex().progress() > 0.75; }));
+            const int generation = session().generation();
+            choose("Network", hasFault ? "100 Mbit/s" : "1 Gbit/s");
+            QVERIFY(eventually([&] { return session().state() == SessionState::Running; }));
+            QCOMPARE(session().generation() == generation, hasFault);
+            session().stop();
+            QVERIFY(ends());
+        }
+    }
+
     void choicesOutlastTheRunAndComeBackWithItsFile() {
         start({"training.epochs=8"});
         QVERIFY(trains());

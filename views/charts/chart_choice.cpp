@@ -62,7 +62,7 @@ void ChartColumn::makeChooser() {
 std::optional<ChartKind> ChartColumn::mainChart() const {
     constexpr int tallInEm = 68;
     const std::vector<ChartKind> kinds = standardCharts();
-    return showsTransformer() || window()->height() >= tallInEm * fontInfo().pixelSize()
+    return !showsTransformer() && window()->height() >= tallInEm * fontInfo().pixelSize()
         ? std::optional(kinds.front())
         : std::nullopt;
 }
@@ -73,7 +73,7 @@ ChartKind ChartColumn::learningChart() const {
 
 std::vector<ChartKind> ChartColumn::standardCharts() const {
     if (showsTransformer())
-        return {ChartKind::Memory, ChartKind::Throughput, ChartKind::Tried};
+        return {ChartKind::Throughput, ChartKind::Memory, ChartKind::Tried};
     if (workloadOf(m_session.scenario()) == Workload::Script)
         return {ChartKind::StepTimes, ChartKind::Tried, ChartKind::Bytes};
     std::vector kinds{ChartKind::Progress, ChartKind::EpochTime, ChartKind::Tried, learningChart(),

@@ -93,7 +93,7 @@ private:
     ChartKind learningChart() const;
     /// Those that the workload always has.
     std::vector<ChartKind> standardCharts() const;
-    /// The first of them stands above the tabs in a tall window, and for a transformer.
+    /// The first of them stands above the tabs in a tall window, except for a transformer.
     std::optional<ChartKind> mainChart() const;
     std::vector<ChartKind> tabbedCharts() const;
     bool isStandard(ChartKind kind) const;

@@ -7,6 +7,7 @@
 #include "views/playback/lens_player.h"
 #include "views/playback/run_navigator.h"
 #include "views/portable/moment/stage_words.h"
+#include "views/portable/moment/typical_step.h"
 #include "views/portable/scene/step_bars_scene.h"
 #include "views/session/session.h"
 #include "views/stage/scene_painter.h"
@@ -31,7 +32,7 @@ namespace ringside {
 
 namespace {
 
-constexpr int minWorkerRows = 3, summaryWorkerRows = 6, maxWorkerRows = 16, maxMarkedRounds = 16;
+constexpr int minWorkerRows = 3, summaryWorkerRows = 6, maxWorkerRows = 16;
 /// In font sizes. The heading and the key each take one text line.
 constexpr double workerRowPitch = 1.25, workerTextLine = 1.7, workerMargin = 0.7,
                  roundMarkSize = 1.2;
@@ -118,6 +119,12 @@ void WorkerPanel::refresh() {
     update();
 }
 
+bool WorkerPanel::hasBarsOrWaits() const {
+    return m_bars.isAvailable() || std::ranges::any_of(waits().workers, [this](const auto& worker) {
+        return worker.seconds > waits().elapsed / 100;
+    });
+}
+
 /// Smaller than the font if the bars would otherwise take the chart's room.
 double WorkerPanel::barTextSize() const {
     const double fitting
@@ -164,8 +171,8 @@ QSize WorkerPanel::sizeHint() const {
     const int em = fontInfo().pixelSize();
     if (const double line = StageScene{.textSize = barTextSize()}.lineHeight(); showsBars())
         return {10 * em,
-            qRound(std::clamp(
-                1.0 * m_heightLimit, minStepBarsHeight * line, fullStepBarsHeight * line))};
+            qRound(std::clamp(1.0 * m_heightLimit, minStepBarsHeight * line,
+                (bars() ? fullHeightOf(*bars()) : fullStepBarsHeight) * line))};
     return {10 * em, qRound((rowCount() * workerRowPitch + 2 * workerTextLine + 0.4) * em)};
 }
 

@@ -43,6 +43,8 @@ public:
     std::optional<RoundMark> mark(Rank worker, Step round) const;
 
     bool showsBars() const { return m_bars.isAvailable() && m_bars.isPreferred() != m_isSwitched; }
+    /// False if it would show only waits that are practically zero.
+    bool hasBarsOrWaits() const;
     /// Null while they are simulated.
     const StepBars* bars() const { return m_bars.bars(); }
 

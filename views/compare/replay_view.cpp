@@ -136,16 +136,16 @@ void ReplayView::refresh() {
         addLane();
     for (; m_lanes.size() > count; m_lanes.pop_back())
         delete m_lanes.back()->parentWidget();
+    const std::vector<Scenario> scenarios = m_comparison.scenarios();
     std::vector<int> ids;
     for (std::size_t index = 0; index < count; ++index) {
         const RunSetRow* row = m_comparison.row(index);
-        m_lanes[index]->setRun(entries[index], row);
+        m_lanes[index]->setRun(entries[index], row, sideBySideContext(scenarios, index));
         const auto& run = entries[index].run;
         ids.push_back(row ? row->id : 0);
         ids.push_back(run && run->phase() ? int(run->phaseIndex) : -1);
     }
-    if (const std::vector<Scenario> now = m_comparison.scenarios();
-        std::exchange(m_scenarios, now) != now)
+    if (std::exchange(m_scenarios, scenarios) != scenarios)
         offerCharts();
     if (std::exchange(m_rowIds, ids) != ids)
         setFirstStep(m_firstStep);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/compare/variant_lane.h"
 
+#include "engine/scenario/workload.h"
 #include "views/charts/run_model.h"
 #include "views/stage/stage_view.h"
 #include "views/timeline/timeline_view.h"
@@ -68,7 +69,11 @@ void VariantLane::setTheme(const Theme& theme) {
     m_timeline->setTheme(theme);
 }
 
-void VariantLane::setRun(const Comparison::Entry& entry, const RunSetRow* row) {
+void VariantLane::setRun(
+    const Comparison::Entry& entry, const RunSetRow* row, SceneContext context) {
+    if (supports(entry.scenario, Capability::GpuCosts)) // its run may be a smaller one
+        context.setup = entry.scenario;
+    m_animation->setContext(context);
     const Scenario& scenario = entry.scenario;
     const RunSetRow next = row ? *row : RunSetRow{.scenario = scenario, .state = RunState::Failed};
     if (m_opened && next.id != m_row.id)

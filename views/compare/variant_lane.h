@@ -3,6 +3,7 @@
 
 #include "views/charts/chart_run.h"
 #include "views/compare/comparison.h"
+#include "views/portable/moment/scene_context.h"
 #include "views/portable/theme/theme.h"
 #include "views/runs/run_queue.h"
 #include "views/session/displayed_run.h"
@@ -27,7 +28,7 @@ public:
     void setShowsTimeline(bool shown);
     void setTheme(const Theme& theme);
     /// Shows the scenario at rest until the row's file has a step. `row` may be null.
-    void setRun(const Comparison::Entry& entry, const RunSetRow* row);
+    void setRun(const Comparison::Entry& entry, const RunSetRow* row, SceneContext context);
     /// While the run is in progress, its results are those read so far. None before it has begun.
     ChartRun chartRun() const;
     bool isGrowing() const;

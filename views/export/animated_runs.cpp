@@ -8,6 +8,7 @@
 #include "views/export/stage_animation.h"
 #include "views/portable/moment/frame_annotator.h"
 #include "views/portable/moment/round_slice.h"
+#include "views/portable/moment/typical_step.h"
 
 #include <algorithm>
 #include <memory>
@@ -19,15 +20,18 @@ namespace ringside {
 
 namespace {
 
-void readAnimatedRun(AnimatedRun& run) {
+void readAnimatedRun(AnimatedRun& run, const SceneContext& context) {
     RunReader reader(run.file, RowsRead::AllButMessages);
-    auto annotator = std::make_shared<FrameAnnotator>(reader.scenario());
-    run.stepEnds.clear();
+    auto annotator = std::make_shared<FrameAnnotator>(reader.scenario(), context);
+    std::vector<RoundRow> rounds;
     readBatches(reader, [&](const RunBatch& batch) {
         annotator->add(batch);
-        for (const RoundRow& round : batch.rounds)
-            run.stepEnds.push_back(round.end);
+        rounds.insert(rounds.end(), batch.rounds.begin(), batch.rounds.end());
     });
+    run.stepEnds.clear();
+    for (const RoundRow& round : rounds)
+        run.stepEnds.push_back(round.end);
+    run.typicalStep = rounds.empty() ? 0 : typicalOrLastStep(reader.scenario(), rounds);
     run.scenario = reader.scenario();
     run.annotator = std::move(annotator);
 }
@@ -47,13 +51,24 @@ Step animatedStepAt(const AnimatedRun& run, Time shared) {
 
 } // namespace
 
+void readAnimatedRuns(std::vector<AnimatedRun>& runs) {
+    if (std::ranges::all_of(runs, [](const AnimatedRun& run) { return run.annotator != nullptr; }))
+        return;
+    std::vector<Scenario> scenarios;
+    scenarios.reserve(runs.size());
+    for (const AnimatedRun& run : runs)
+        scenarios.push_back(RunReader(run.file, RowsRead::AllButMessages).scenario());
+    for (std::size_t index = 0; index < runs.size(); ++index)
+        readAnimatedRun(runs[index],
+            runs.size() == 1 ? sceneContextOf(readBaseline(runs[index].file))
+                             : sideBySideContext(scenarios, index));
+}
+
 void readAnimatedSteps(std::vector<AnimatedRun>& runs, Step first, Step last) {
     constexpr Step maxSteps = 1000;
-    for (AnimatedRun& run : runs) {
+    readAnimatedRuns(runs);
+    for (AnimatedRun& run : runs)
         run.slices.clear();
-        if (!run.annotator)
-            readAnimatedRun(run);
-    }
     AnimatedRun& leader = runs.front();
     readAnimatedSlices(leader, first, last);
     if (leader.slices.empty())

@@ -20,13 +20,16 @@ struct AnimatedRun {
     QString name; ///< empty: that of its architecture
     Time origin; ///< its own time at which the shared clock is at 0
 
-    /// Set by readAnimatedSteps(), which reads the first three only once.
+    /// Set by readAnimatedSteps(), which reads the first four only once.
     Scenario scenario;
     std::shared_ptr<const FrameAnnotator> annotator;
     std::vector<Time> stepEnds;
+    Step typicalStep = 0;
     std::vector<RoundSlice> slices;
 };
 
+/// Reads all but the steps themselves. Blocks. Throws FileError.
+void readAnimatedRuns(std::vector<AnimatedRun>& runs);
 /// Reads these steps of the first run, as far as it has them, and the steps of the other runs that
 /// overlap them on the shared clock. Blocks. Throws FileError, and ScenarioError if another run has
 /// over 1000 such steps.

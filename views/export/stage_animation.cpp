@@ -222,10 +222,9 @@ void StageAnimation::paintPanel(
     const double titleHeight = paintTitle(painter, number, area.width(), titleLines);
     const double timelineHeight
         = m_timeline ? std::min(m_timeline->preferredHeight(), 0.3 * area.height()) : 0;
-    StagePainter stage(
-        m_scenario, theme, m_font, area.adjusted(1, titleHeight, 0, -timelineHeight));
-    stage.setStep(
-        m_scenario, m_rounds[moment.round].slice, m_rounds[moment.round].index, *m_annotator);
+    StagePainter stage(m_scenario, theme, m_font, area.adjusted(1, titleHeight, 0, -timelineHeight),
+        false, m_annotator->context());
+    stage.setStep(m_scenario, m_rounds[moment.round].slice, m_rounds[moment.round].index);
     StageCaption caption;
     caption.badge = moment.badge;
     stage.paintGround(painter);

@@ -241,6 +241,7 @@ void RunPanels::refresh() {
 }
 
 void RunPanels::look(const Place& place, const QString& record) {
+    m_stage->setContext({});
     choosePanel(QString::fromStdString(place.panel));
     m_wanted = place;
     if (isRunning())
@@ -251,6 +252,7 @@ void RunPanels::look(const Place& place, const QString& record) {
 
 void RunPanels::lookInLesson(const Place& place, PreparedLesson& lesson) {
     look(place, lesson.record(place.run));
+    m_stage->setContext({.hidesResults = place.run == lesson.picture(Act::Situation).run});
     const TimelineStack stack = lesson.stackOf(place);
     if (stack.runs.empty())
         return;
@@ -430,6 +432,7 @@ void RunPanels::run(const Scenario& scenario, double clusterSeconds, double wall
     m_began = false;
     m_record.clear();
     m_wanted.reset();
+    m_stage->setContext({});
     choosePanel(QStringLiteral("stage"));
     m_run.player()->setPlaying(true);
     m_run.session().setScenario(scenario);

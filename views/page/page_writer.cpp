@@ -82,11 +82,17 @@ void addRun(PageValues& values, const PageRun& run, std::size_t kept, const Page
 
 std::vector<PageRun> readRuns(const PageRequest& request) {
     std::vector<PageRun> runs;
+    std::vector<Scenario> scenarios;
     for (const std::string& file : request.runs) {
         runs.push_back(readPageRun(file, [&] { return request.goesOn(0); }));
         if (runs.back().empty())
             throw FileError(file + " has no complete step to show.");
+        scenarios.push_back(runs.back().scenario());
     }
+    for (std::size_t index = 0; index < runs.size(); ++index)
+        runs[index].annotator.setContext(scenarios[index],
+            runs.size() == 1 ? sceneContextOf(readBaseline(runs[index].file))
+                             : sideBySideContext(scenarios, index));
     return runs;
 }
 

@@ -6,6 +6,7 @@
 #include "views/portable/moment/cluster_damage.h"
 #include "views/portable/moment/epoch_starts.h"
 #include "views/portable/moment/stops.h"
+#include "views/portable/moment/typical_step.h"
 
 #include <algorithm>
 #include <cmath>
@@ -103,6 +104,7 @@ void RunNavigator::replace(const Session& session) {
     m_news.reset();
     m_newsKind = News::Other;
     m_change.reset();
+    m_startUp.reset();
     m_stall.reset();
     setShown(shown);
     emit replaced(scenario);
@@ -119,13 +121,16 @@ void RunNavigator::refresh(const Session& session) {
     if (newest && newest != m_newest) {
         const bool first = !std::exchange(m_newest, newest);
         m_player->setNewest(m_store.unsortedSlice(stepToPlay(*newest)));
-        if (first && session.state() != SessionState::Idle)
+        if (first && session.state() != SessionState::Idle) {
             m_player->openAtFirstMessage();
+            m_startUp = 0;
+        }
     }
     if (m_shown && !m_stall) {
         showNews();
         if (!m_player->isHeld())
             showChange();
+        showTypicalStep();
     }
     // A run that came to no good end shows how it ended, and not its last whole round for ever.
     m_player->setLast(m_shown && m_store.end() && m_store.end()->outcome == Outcome::Failed);
@@ -135,6 +140,7 @@ void RunNavigator::refresh(const Session& session) {
 void RunNavigator::hearOf(const std::vector<ChangeEvent>& changes) {
     for (const ChangeEvent& change : changes)
         if (changesCards(change.action)) {
+            m_startUp.reset();
             if (change.action == ChangeAction::Kill || change.action == ChangeAction::Depart)
                 m_newsKind = News::Death;
             else if (change.action == ChangeAction::Resume && !m_news)
@@ -157,17 +163,49 @@ void RunNavigator::showChange() {
         return;
     m_change.reset();
     m_player->leapTo(m_store.slice(m_store.rounds()[effect->round].step), effect->moment);
+    // A synchronous step after a change is as typical as any later one.
+    const ArchitectureKind kind = m_store.scenario().architecture.kind;
+    m_startUp = isEager(kind) || hasLocalSteps(kind) ? std::optional(effect->round) : std::nullopt;
     if (const auto newest = m_store.newestRound())
         m_player->setNewest(m_store.unsortedSlice(stepToPlay(*newest)));
 }
 
+/// One loop lasts for hundreds of steps, so the replay leaves an untypical step without finishing
+/// it. A user who has paused or moved the replay keeps that place.
+void RunNavigator::showTypicalStep() {
+    if (m_player->mode() != LensMode::Follow || !m_player->isPlaying() || m_player->isHeld())
+        m_startUp.reset();
+    if (!m_startUp || m_change || !m_player->hasSlice())
+        return;
+    const std::optional<Step> step = typicalStep(
+        m_store.phases().last().scenario, std::span(m_store.rounds()).subspan(*m_startUp));
+    if (!step)
+        return;
+    m_startUp.reset();
+    const RoundSlice& shown = m_player->slice();
+    if (!m_store.holds(*step) || (shown.round.step >= *step && !shown.messages.empty()))
+        return;
+    const RoundSlice slice = m_store.slice(*step);
+    m_player->leapTo(slice, slice.round.begin);
+    m_player->openAtFirstMessage();
+    if (m_newest)
+        m_player->setNewest(m_store.unsortedSlice(stepToPlay(*m_newest)));
+}
+
 /// The newest step of local SGD is nearly always an average, so it plays a period in order: the
-/// last steps of it, if it is long.
+/// last steps of it, if it is long. A few rounds of majority wait for a straggler, and would
+/// mislead.
 Step RunNavigator::stepToPlay(Step newest) const {
     constexpr Step maxSteps = 8;
     const ArchitectureSettings& architecture = m_store.scenario().architecture;
-    if (architecture.kind != ArchitectureKind::LocalSgd || !m_player->hasSlice()
-        || (m_store.end() && m_store.end()->outcome == Outcome::Failed))
+    if (m_store.end() && m_store.end()->outcome == Outcome::Failed)
+        return newest;
+    if (architecture.kind == ArchitectureKind::EagerMajority) {
+        const Step step = recentMedianStep(m_store.rounds());
+        return m_store.holds(step) && m_store.phaseOf(step) + 1 == m_store.phases().size() ? step
+                                                                                           : newest;
+    }
+    if (architecture.kind != ArchitectureKind::LocalSgd || !m_player->hasSlice())
         return newest;
     const Step period = localStepCount(architecture), next = m_player->slice().round.step + 1;
     const bool continues = next % period > 0 && period - next % period < maxSteps && next <= newest;

@@ -123,6 +123,7 @@ private:
     bool showTrainingWorkers();
     void showNews();
     void showChange();
+    void showTypicalStep();
     Step stepToPlay(Step newest) const;
     std::optional<std::size_t> shownRound() const;
     std::vector<Time> stops(const RoundSlice&, Stride) const;
@@ -155,6 +156,8 @@ private:
     News m_newsKind = News::Other;
     std::optional<Stall> m_stall;
     std::optional<ChangeEvent> m_change; ///< the latest setting or slowdown, until it is shown
+    /// The first round of a start or a change, while the replay waits for a typical step after it.
+    std::optional<std::size_t> m_startUp;
     QTimer m_refresh; ///< gathers what many batches ask for
 };
 

@@ -220,7 +220,11 @@ std::string playgroundRun(const Scenario& scenario, const PlaygroundRunOptions& 
         return jsonText(Json{{"time", timeJson(result, scenario, options.effort)}});
     }
     const RunResult result = simulate(shortened, simulation);
-    const PageRun run = readPageRun(simulation.recordPath, [] { return true; });
+    SceneContext context;
+    if (options.setup && options.setup->baseline)
+        context.baseline = options.setup->baseline->scenario;
+    const PageRun run = readPageRun(
+        simulation.recordPath, [] { return true; }, true, context);
     if (run.empty())
         throw Error(PlaygroundText::tr("The run ended before its first step: %1")
                         .arg(QString::fromStdString(reasonOf(result)))

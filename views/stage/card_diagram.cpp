@@ -25,11 +25,11 @@ QRectF spanOf(const QRectF& box, double from, double to) {
     return {box.left() + from * box.width(), box.top(), (to - from) * box.width(), box.height()};
 }
 
-void paintSumCount(
-    QPainter& painter, const StageStyle& style, const QRectF& cell, int count, int all) {
-    if (count == 0 || all > maxCountedSum || cell.height() < 0.8 * minTextPixels)
+void paintSumCount(QPainter& painter, const StageStyle& style, const QRectF& cell, int count,
+    const NodeFrame& node) {
+    if (count == 0 || !node.countsGradients() || cell.height() < 0.8 * minTextPixels)
         return;
-    painter.setPen(style.color(textOnSum(sumInk(count, all))));
+    painter.setPen(style.color(textOnSum(sumInk(count, node.stackHeight))));
     painter.setFont(style.sized(std::min(15.0, 0.8 * cell.height() / style.scale), true));
     paintFitted(painter, cell, Qt::AlignHCenter, QString::number(count));
 }
@@ -111,17 +111,13 @@ private:
             const QRectF cell
                 = spanOf(box, double(i) / count, double(i + 1) / count).adjusted(gap, 0, -gap, 0);
             fill(cell, m_style.color(sumInk(m_node.stacks[i], m_node.stackHeight)));
-            paintSumCount(m_painter, m_style, cell, m_node.stacks[i], m_node.stackHeight);
+            paintSumCount(m_painter, m_style, cell, m_node.stacks[i], m_node);
         }
     }
 
     void paintTrack(const StepTrack& track) const {
-        QRectF box = barBox();
-        const double number = 0.27 * box.width(), cells = double(track.cells);
-        write(box.adjusted(box.width() - number + 2 * m_k, 0, 0, 0), Qt::AlignRight,
-            QString::number(track.step + 1), 0.7 * box.height() / m_k + 1);
-        box.setWidth(box.width() - number);
-        const double done = stepsDone(m_node, track);
+        const QRectF box = barBox();
+        const double cells = double(track.cells), done = stepsDone(m_node, track);
         if (track.cells > maxTrackCells)
             return paintBar(box, done / cells);
         for (double cell = 0; cell < cells; ++cell)
@@ -188,10 +184,7 @@ public:
         if (!write(name, 0, roundMetrics.name, 1.7 * roundMetrics.inner, true))
             write(name.mid(1), 0, roundMetrics.name, 1, true);
         if (m_inner == roundMetrics.thinInner && line >= minTextPixels)
-            write(m_node.track && m_node.activity() != Activity::Waiting
-                    ? QString::number(m_node.track->step + 1)
-                    : m_node.shownNote(),
-                line, roundMetrics.note, 1.6 * m_inner, false);
+            write(m_node.shownNote(), line, roundMetrics.note, 1.6 * m_inner, false);
     }
 
 private:
@@ -263,8 +256,8 @@ private:
             const double angle = 2 * std::numbers::pi * (double(i) + 0.5) / cells;
             const QPointF offset
                 = QPointF(std::sin(angle), -std::cos(angle)) * (m_inner + half) * m_diameter;
-            paintSumCount(m_painter, m_style, square(half).translated(offset), m_node.stacks[i],
-                m_node.stackHeight);
+            paintSumCount(
+                m_painter, m_style, square(half).translated(offset), m_node.stacks[i], m_node);
         }
     }
 

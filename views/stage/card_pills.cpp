@@ -7,81 +7,133 @@
 
 #include <algorithm>
 #include <cmath>
+#include <optional>
+#include <vector>
 
 namespace ringside {
 
 namespace {
 
-void paintPill(QPainter& painter, const StageStyle& style, const QPointF& centre,
-    const QString& words, bool straggler, const QRectF& area) {
-    painter.setFont(style.sized(straggler ? 11.5 : 10, true));
-    const double height = 1.25 * painter.font().pixelSize();
-    QRectF box(0, 0, QFontMetricsF(painter.font()).horizontalAdvance(words) + height, height);
-    box.moveCenter(centre);
-    box.moveBottom(std::min(box.bottom(), area.bottom() + 2)); // clear of the key
-    box.moveLeft(std::max(area.left(), std::min(box.left(), area.right() - box.width())));
+QSizeF pillSize(const QFont& font, const QString& words) {
+    const double height = 1.25 * font.pixelSize();
+    return {QFontMetricsF(font).horizontalAdvance(words) + height, height};
+}
+
+/// In the painter's font.
+void paintPill(QPainter& painter, const StageStyle& style, const QRectF& box, const QString& words,
+    bool straggler) {
     painter.setPen(straggler ? Qt::NoPen : QPen(style.color(Ink::Link), style.scale));
     painter.setBrush(style.color(straggler ? Ink::Straggler : Ink::Panel));
-    painter.drawRoundedRect(box, height / 2, height / 2);
+    painter.drawRoundedRect(box, box.height() / 2, box.height() / 2);
     painter.setPen(style.color(straggler ? Ink::OnStraggler : Ink::Text));
     painter.drawText(box, Qt::AlignCenter | Qt::TextSingleLine | Qt::TextDontClip, words);
 }
 
-/// Beside a round worker, outside its ring, if there is space. Otherwise near `fallback`.
-QPointF pillCentre(const StageStyle& style, const CardPlace& place, const QString& text,
-    const QRectF& area, const QPointF& fallback) {
-    const QFont font = style.sized(11.5, true);
-    const double half = QFontMetricsF(font).horizontalAdvance(text) / 2 + 0.7 * font.pixelSize();
-    const QPointF centre = place.rect.center(), offset = centre - area.center();
-    const double reach = 0.58 * place.rect.width() + half;
-    if (place.style != CardStyle::Round || std::abs(offset.x()) < place.rect.width())
-        return fallback;
-    if (std::abs(offset.x()) + reach + half > area.width() / 2)
-        return fallback + QPointF(std::copysign(0.8 * half, offset.x()), 0);
-    return centre
-        + QPointF(std::copysign(reach, offset.x()),
-            std::copysign(0.7 * font.pixelSize(), fallback.y() - centre.y()));
+/// Finds free places for labels, one after the other. resources/page/cards.js does the same.
+class PillPlaces {
+public:
+    PillPlaces(const StageLayout& layout, const StageFrame& frame)
+        : m_layout(layout)
+        , m_taken(layout.reservedRects()) {
+        if (std::ranges::any_of(
+                frame.nodes, [](const NodeFrame& node) { return node.contribution.has_value(); }))
+            for (const CardPlace& card : layout.cards)
+                m_taken.push_back(layout.contributionRect(card));
+    }
+
+    /// `side`: -1 prefers a place above the card, and 1 below it.
+    std::optional<QRectF> take(const CardPlace& card, const QSizeF& size, double side) {
+        const QRectF& body = m_layout.body;
+        const QPointF offset = card.rect.center() - body.center();
+        const double out = offset.x() < 0 ? -1 : 1;
+        const double beside = out * (0.58 * card.rect.width() + size.width() / 2),
+                     shift = out * size.width() / 2,
+                     edge = side * (card.rect.height() / 2 + 0.35 * size.height());
+        std::vector<QPointF> places{{0, edge}, {shift, edge}, {0, -edge}, {shift, -edge},
+            {beside, 0}, {beside, edge}, {-shift, edge}, {-shift, -edge}, {-beside, 0},
+            {0, edge + side * size.height()}, {0, -edge - side * size.height()}};
+        if (card.style == CardStyle::Round && std::abs(offset.x()) >= card.rect.width())
+            places.insert(places.begin(), {beside, 0.55 * side * size.height()});
+        for (const QPointF& place : places) {
+            QRectF box = centredOn(card.rect.center() + place, size);
+            box.moveLeft(std::max(body.left(), std::min(box.left(), body.right() - box.width())));
+            box.moveTop(
+                std::max(body.top() - 4, std::min(box.top(), body.bottom() + 2 - box.height())));
+            if (isFree(box, card))
+                return m_taken.emplace_back(box);
+        }
+        return std::nullopt;
+    }
+
+private:
+    /// A label may overlap the rim of its own card.
+    bool isFree(const QRectF& box, const CardPlace& own) const {
+        const auto covers = [&](const CardPlace& card) {
+            const double rim = &card == &own ? std::max(4.0, 0.09 * card.rect.height()) : 0;
+            if (card.style != CardStyle::Round && card.style != CardStyle::Disc)
+                return box.intersects(card.rect.adjusted(rim, rim, -rim, -rim));
+            const QPointF centre = card.rect.center();
+            const QPointF nearest(std::clamp(centre.x(), box.left(), box.right()),
+                std::clamp(centre.y(), box.top(), box.bottom()));
+            return QLineF(centre, nearest).length() < card.rect.width() / 2 - rim;
+        };
+        return std::ranges::none_of(m_layout.cards, covers)
+            && std::ranges::none_of(
+                m_taken, [&](const QRectF& rect) { return box.intersects(rect); });
+    }
+
+    const StageLayout& m_layout;
+    std::vector<QRectF> m_taken;
+};
+
+/// In a large cluster, more than a few badges would hide the workers. Stragglers keep their
+/// outline.
+bool hasTooManyBadges(const StageLayout& layout, const StageFrame& frame) {
+    return layout.workers > 8 && std::ranges::count_if(frame.nodes, [](const NodeFrame& node) {
+        return !badgeText(node).isEmpty();
+    }) > 3;
 }
 
 } // namespace
 
-void paintPills(QPainter& painter, const StageStyle& shared, const CardPlace& place,
-    const NodeFrame& node, int workers, const QRectF& area) {
-    const QString badge = badgeText(node), footer = footerText(node);
-    const bool small = place.style >= CardStyle::Words;
-    if (badge.isEmpty() && (small || footer.isEmpty()))
+void paintPills(QPainter& painter, const StageStyle& shared, const StageLayout& layout,
+    const StageFrame& frame) {
+    if (hasTooManyBadges(layout, frame))
         return;
+    PillPlaces places(layout, frame);
     StageStyle style = shared;
-    style.scale
-        = std::max(0.85, place.scale * (place.style == CardStyle::Compact || small ? 0.85 : 1));
-    const double k = style.scale, x = place.rect.center().x();
-    const bool below = small && place.rect.top() - 14 * k < area.top(); // clear of the title
-    if (!badge.isEmpty())
-        paintPill(painter, style,
-            pillCentre(style, place, badge, area,
-                {x, below ? place.rect.bottom() + 11 * k : place.rect.top() - (small ? 9 : 6) * k}),
-            place.style == CardStyle::Disc ? shortName(node.rank, workers) + u' ' + badge : badge,
-            true, area);
-    if (!small && !footer.isEmpty())
-        paintPill(painter, style,
-            pillCentre(style, place, footer, area, {x, place.rect.bottom() + 5 * k}), footer, false,
-            area);
+    for (const bool isBadge : {true, false})
+        for (std::size_t i = 0; i < std::min(frame.nodes.size(), layout.cards.size()); ++i) {
+            const CardPlace& card = layout.cards[i];
+            QString words = isBadge ? badgeText(frame.nodes[i]) : footerText(frame.nodes[i]);
+            if (words.isEmpty() || (!isBadge && card.style >= CardStyle::Words))
+                continue;
+            if (card.style == CardStyle::Disc)
+                words = shortName(frame.nodes[i].rank, layout.workers) + u' ' + words;
+            const bool isLarge = card.style == CardStyle::Full || card.style == CardStyle::Round;
+            style.scale = std::max(0.85, card.scale * (isLarge ? 1 : 0.85));
+            painter.setFont(style.sized(isBadge ? 11.5 : 10, true));
+            if (const std::optional<QRectF> box
+                = places.take(card, pillSize(painter.font(), words), isBadge ? -1 : 1))
+                paintPill(painter, style, *box, words, isBadge);
+        }
 }
 
 void paintNotes(QPainter& painter, const StageStyle& style, const StageLayout& layout,
     const StageFrame& frame) {
     QRectF room = layout.notes;
-    const QFont font = style.sized(11.5, true);
+    painter.setFont(style.sized(11.5, true));
     const auto add = [&](const NodeFrame& node, const QString& text, bool straggler) {
+        if (text.isEmpty())
+            return;
         const QString words
             = QStringLiteral("%1: %2").arg(shortName(node.rank, layout.workers), text);
-        const double width = text.isEmpty()
-            ? 0
-            : QFontMetricsF(font).horizontalAdvance(words) + 1.5 * font.pixelSize();
-        if (text.isEmpty() || width > room.width())
+        const QSizeF size = pillSize(painter.font(), words);
+        const double width = size.width() + 4;
+        if (width > room.width())
             return;
-        paintPill(
-            painter, style, {room.right() - width / 2, room.center().y()}, words, straggler, room);
+        paintPill(painter, style, centredOn({room.right() - width / 2, room.center().y()}, size),
+            words, straggler);
         room.adjust(0, 0, -width, 0);
     };
     for (const NodeFrame& node : frame.nodes)

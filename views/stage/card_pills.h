@@ -5,10 +5,9 @@
 
 namespace ringside {
 
-/// The labels on a card's edges: the straggler's badge above; role, fault and machine below. They
-/// stay inside `area`.
-void paintPills(QPainter&, const StageStyle&, const CardPlace&, const NodeFrame&, int workers,
-    const QRectF& area);
+/// The labels beside the cards: a straggler's badge, and role, fault and machine. A label that
+/// would cover something else wherever it stood is left out.
+void paintPills(QPainter&, const StageStyle&, const StageLayout&, const StageFrame&);
 
 /// A scene has no room around its cards, so their labels share a line with its caption.
 void paintNotes(QPainter&, const StageStyle&, const StageLayout&, const StageFrame&);

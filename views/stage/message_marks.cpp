@@ -52,15 +52,21 @@ PlacedMark placed(
     const bool control = message.mark == Mark::Triangle;
     PlacedMark mark;
     mark.message = &message;
+    const double wanted = layout.gradientRadius()
+        * std::max(std::pow(message.share, messageSizeExponent),
+            layout.labelsMessages && !message.isSum ? minLabelledMessageSize : minMessageSize);
     mark.radius = crowd ? layout.dotRadius()
-                        : (control ? controlRadius : messageRadius * (0.8 + 0.2 * message.share))
-            * layout.markScale;
+        : control       ? controlRadius * layout.markScale
+                        : std::min(wanted, messageRadius * layout.markScale);
+    const QLineF path = layout.path(message.link, message.tree);
+    if (crowd && !control)
+        mark.reach = std::max(0.0, std::min(dashLength * wanted, path.length()) / 2 - mark.radius);
     if (!layout.trunks.empty() && !layout.path(message.link).isNull()) {
         placeInStar(mark, frame, layout);
         return mark;
     }
-    const QLineF path = layout.path(message.link, message.tree);
-    const double inset = std::min(mark.radius, path.length() / 3); // clear of the cards
+    const double inset // clear of the cards
+        = std::min(mark.radius, path.length() / 3) + mark.reach;
     moveAlong(mark, path, inset + (path.length() - 2 * inset) * message.position);
     return mark;
 }
@@ -88,10 +94,8 @@ Symbol symbolOf(const PlacedMark& mark, bool labelled) {
     const MessageFrame& message = *mark.message;
     if (message.mark == Mark::Triangle)
         return controlMessageSymbol();
-    if (message.compressed)
-        return compressedMessageSymbol(message.size);
-    if (message.slices > 0 && message.label.startsWith(u'c'))
-        return roundMessageSymbol(message.label.mid(1));
+    if (message.isSum || message.number)
+        return roundMessageSymbol(message.number ? QString::number(*message.number) : QString());
     if (message.mark == Mark::Square)
         return squareMessageSymbol(labelled ? message.label : QStringLiteral("w"));
     return roundMessageSymbol(labelled ? message.label : QString());
@@ -160,9 +164,14 @@ void paintMarks(QPainter& painter, const StageStyle& style, const StageFrame& fr
     if (constexpr std::size_t maxTips = 64; marks.size() <= maxTips)
         for (const PlacedMark& mark : marks)
             if (mark.message->mark != Mark::Triangle)
-                paintTip(painter, mark.box(), mark.direction, style.color(Ink::Sending));
+                paintTip(painter, mark.box().translated(mark.direction * mark.reach),
+                    mark.direction, style.color(Ink::Sending));
     for (const PlacedMark& mark : marks) {
-        if (crowd) {
+        if (crowd && mark.reach > 0) {
+            const QPointF ahead = mark.direction * mark.reach;
+            painter.setPen(QPen(style.theme.sending, 2 * mark.radius, Qt::SolidLine, Qt::RoundCap));
+            painter.drawLine(mark.centre - ahead, mark.centre + ahead);
+        } else if (crowd) {
             painter.setPen(Qt::NoPen);
             painter.setBrush(style.theme.sending);
             painter.drawEllipse(mark.centre, mark.radius, mark.radius);

@@ -15,13 +15,14 @@ struct PlacedMark {
     double radius = 0; ///< half its height
     double width = 1; ///< relative to its height
     int count = 1;
+    double reach = 0; ///< of a dash: how much further than its radius it extends to either end
 
     QRectF box() const {
         return {centre - QPointF(width, 1) * radius, centre + QPointF(width, 1) * radius};
     }
 };
 
-/// More than 24 messages, or no room between the nodes: marks are dots without words. The
+/// More than 24 messages, or no room between the nodes: marks are dashes without words. The
 /// messages of one link then share a mark.
 bool isCrowd(const StageFrame&, const StageLayout&);
 std::vector<PlacedMark> placeMarks(const StageFrame&, const StageLayout&);

@@ -3,7 +3,6 @@
 
 #include "engine/scenario/workload.h"
 #include "engine/words/number_text.h"
-#include "views/portable/moment/frame_annotator.h"
 #include "views/portable/moment/stage_words.h"
 #include "views/portable/scene/scenes.h"
 #include "views/portable/stage/stage_captions.h"
@@ -64,14 +63,6 @@ bool bypassCrossesCentre(const StageLayout& layout, const StageFrame& frame) {
     return false;
 }
 
-/// In a large cluster, more than a few badges would hide the workers. Stragglers keep their
-/// outline.
-bool hasTooManyBadges(const StageLayout& layout, const StageFrame& frame) {
-    return layout.workers > 8 && std::ranges::count_if(frame.nodes, [](const NodeFrame& node) {
-        return !badgeText(node).isEmpty();
-    }) > 3;
-}
-
 /// Of a font that the window has enlarged for a hall.
 double wordScale(const QFont& font) {
     constexpr double usual = 13; ///< pixels
@@ -79,16 +70,17 @@ double wordScale(const QFont& font) {
 }
 } // namespace
 
-StagePainter::StagePainter(
-    const Scenario& scenario, const Theme& theme, const QFont& font, const QRectF& area, bool plain)
-    : m_layout(layoutStage(scenario, area, wordScale(font), plain))
+StagePainter::StagePainter(const Scenario& scenario, const Theme& theme, const QFont& font,
+    const QRectF& area, bool plain, const SceneContext& context)
+    : m_context(context)
+    , m_layout(layoutStage(scenario, area, wordScale(font), plain, context))
     , m_style{theme, font, std::max(0.5, m_layout.markScale)}
     , m_frame{theme, font, m_layout.frameScale}
     , m_plain(plain)
     , m_links(!supports(scenario, Capability::BuiltInMessages)
               ? std::vector<Link>()
               : linksOf(scenario)) // only those it uses
-    , m_traffic(trafficSentence(scenario))
+    , m_traffic(showsMemory(scenario, context) ? TrafficSentence() : trafficSentence(scenario))
     , m_rackWords(rackWords(scenario))
     , m_rackNamePattern(rackNamePattern(scenario))
     , m_key(stageKey(scenario, m_layout)) { }
@@ -101,13 +93,13 @@ void StagePainter::showNetwork(const Scenario& scenario) {
     m_key = stateKey();
 }
 
-void StagePainter::setStep(const Scenario& scenario, const RoundSlice& slice,
-    const SliceIndex& index, const FrameAnnotator& annotator) {
+void StagePainter::setStep(
+    const Scenario& scenario, const RoundSlice& slice, const SliceIndex& index) {
     if (m_scene)
         m_scene = slice.empty()
             ? m_layout.scene
-            : std::make_shared<const StageScene>(sceneOf(
-                {scenario, slice, index, annotator.updates()}, m_scene->area, m_scene->textSize));
+            : std::make_shared<const StageScene>(
+                sceneOf({scenario, slice, index, m_context}, m_scene->area, m_scene->textSize));
 }
 
 std::vector<PlacedMark> StagePainter::marksOf(const StageFrame& frame) const {
@@ -232,7 +224,7 @@ void StagePainter::paintNetwork(
 /// Where the words before the first run stand: between racks are links and what they are like.
 /// Empty: the heading says it.
 QRectF StagePainter::promptRoom() const {
-    return m_layout.racks.empty() ? m_layout.middle : QRectF();
+    return m_layout.racks.empty() && !m_layout.hasTrees() ? m_layout.middle : QRectF();
 }
 
 /// The room that the sentence under the prompt takes, wrapped.
@@ -248,7 +240,7 @@ bool StagePainter::hasPromptDetail(const StageCaption& caption) const {
     const QRectF detail = promptDetail(caption);
     QRectF words(QPointF(), QSizeF(detail.width(), detail.height() + 34 * m_frame.scale));
     words.moveCenter(promptRoom().center());
-    return !m_layout.hasTrees() && words.height() <= promptRoom().height()
+    return words.height() <= promptRoom().height()
         && std::ranges::none_of(m_layout.cards, [&](const CardPlace& card) {
                const double labels = 14 * card.scale;
                return card.rect.adjusted(0, -labels, 0, labels).intersects(words);
@@ -294,7 +286,7 @@ void StagePainter::paintHeader(
     const QRectF row = m_layout.header.adjusted(14 * k, k, -std::max(14 * k, m_cornerWidth), 0);
     if (!caption.prompt.isEmpty() && !hasPromptDetail(caption))
         return paintIdleHeader(painter, row, frame, caption);
-    const QString title = titleOf(frame);
+    const QString title = caption.isReplay ? replayTitleOf(frame) : titleOf(frame);
     painter.setPen(m_style.theme.text);
     painter.setFont(m_frame.sized(15, true));
     const double width = paintFitted(painter, row, Qt::AlignLeft, title);
@@ -378,10 +370,8 @@ void StagePainter::paintMoment(QPainter& painter, const StageFrame& frame,
     }
     if (m_scene)
         paintNotes(painter, m_frame, m_layout, frame);
-    const bool withPills = !m_scene && !hasTooManyBadges(m_layout, frame);
-    for (std::size_t i = 0; withPills && i < frame.nodes.size() && i < m_layout.cards.size(); ++i)
-        paintPills(
-            painter, m_style, m_layout.cards[i], frame.nodes[i], m_layout.workers, m_layout.body);
+    else
+        paintPills(painter, m_style, m_layout, frame);
     paintContributions(painter, frame);
     paintWaits(painter, m_style, m_layout, frame.waits);
     if (!caption.prompt.isEmpty())

@@ -12,13 +12,12 @@
 
 namespace ringside {
 
-class FrameAnnotator;
-
 /// What stands on the stage besides the frame.
 struct StageCaption {
     QString badge; ///< at the upper right, where the title leaves room; empty = none
     QString prompt; ///< large words in the middle (before the first run): "Press Run"
     QString promptDetail; ///< what will happen
+    bool isReplay = false; ///< the title says so
     Rank highlighted = noRank;
     Rank pointedAt = noRank; ///< look here: a ring around the node
     QString pointer; ///< the number on the ring
@@ -29,13 +28,13 @@ struct StageCaption {
 class StagePainter {
 public:
     /// `plain`: for a hall, without the title and the figures about traffic.
-    StagePainter(
-        const Scenario&, const Theme&, const QFont&, const QRectF& area, bool plain = false);
+    StagePainter(const Scenario&, const Theme&, const QFont&, const QRectF& area,
+        bool plain = false, const SceneContext& = {});
 
     /// Nodes and links in place of a scene, with only the states in the key.
     void showNetwork(const Scenario&);
     /// The step that the frames belong to. Without one, a scene is drawn at rest.
-    void setStep(const Scenario&, const RoundSlice&, const SliceIndex&, const FrameAnnotator&);
+    void setStep(const Scenario&, const RoundSlice&, const SliceIndex&);
     /// Where the frame's messages are drawn.
     std::vector<PlacedMark> marksOf(const StageFrame&) const;
     void omitFromKey(const QStringList& texts) {
@@ -81,6 +80,7 @@ private:
     QRectF promptDetail(const StageCaption&) const;
     bool hasPromptDetail(const StageCaption&) const;
 
+    SceneContext m_context;
     StageLayout m_layout;
     StageStyle m_style; ///< cards and marks
     StageStyle m_frame; ///< header and legend

@@ -81,9 +81,22 @@ void StageView::setScenario(const Scenario& scenario) {
     m_unfinished.reset();
     m_annotator.setChanges({});
     m_annotator.setMachines({});
+    m_annotator.setContext(scenario, m_context);
     showIdle();
     if (!same)
         rebuild();
+}
+
+void StageView::setContext(const SceneContext& context) {
+    if (context == m_context)
+        return;
+    m_context = context;
+    m_annotator.setContext(m_scenario, context);
+    if (m_plane == Plane::Idle && !m_unfinished)
+        showIdle();
+    else
+        updateFrame(m_frame.at);
+    rebuild();
 }
 
 void StageView::showIdle() {
@@ -91,7 +104,10 @@ void StageView::showIdle() {
     m_sceneIsStale = true;
     clearCaption();
     m_frame = idleFrame(m_scenario);
-    if (!m_asks)
+    const bool isOutOfMemory = showsOutOfMemory(m_scenario, m_context);
+    if (isOutOfMemory)
+        m_frame = m_annotator.annotatedLive(m_frame);
+    if (!m_asks || isOutOfMemory)
         return update();
     const std::vector<Fault> faults = runErrors(m_scenario);
     m_caption.prompt = m_starting ? tr("Starting")
@@ -192,6 +208,7 @@ void StageView::setMoment(Time moment, const QString& badge) {
     if (m_plane != Plane::Lens)
         return;
     m_caption.badge = m_showsScale ? badge : QString();
+    m_caption.isReplay = !m_showsScale && !m_unfinished;
     updateFrame(moment);
     update();
 }
@@ -208,11 +225,13 @@ void StageView::omitFromKey(const QStringList& texts) {
 
 /// A scene needs a complete step, which a stalled run lacks.
 bool StageView::needsNetwork() const {
-    return m_plane == Plane::Live || (m_unfinished && hasScene(m_scenario));
+    return (m_plane == Plane::Live || (m_unfinished && hasScene(m_scenario, m_context)))
+        && !showsOutOfMemory(m_scenario, m_context);
 }
 
 void StageView::rebuild() {
-    m_painter = std::make_unique<StagePainter>(m_scenario, m_theme, font(), QRectF(rect()));
+    m_painter = std::make_unique<StagePainter>(
+        m_scenario, m_theme, font(), QRectF(rect()), false, m_context);
     m_painterFont = font();
     m_showsNetwork = needsNetwork();
     if (m_showsNetwork)
@@ -229,11 +248,11 @@ void StageView::rebuild() {
 
 void StageView::giveStepTo(StagePainter& stage) const {
     static const RoundSlice none;
-    stage.setStep(m_scenario, m_plane == Plane::Lens ? *m_slice : none, m_index, m_annotator);
+    stage.setStep(m_scenario, m_plane == Plane::Lens ? *m_slice : none, m_index);
 }
 
 void StageView::paint(QPainter& painter, const QRectF& area, bool plain) const {
-    StagePainter stage(m_scenario, m_theme, font(), area, plain);
+    StagePainter stage(m_scenario, m_theme, font(), area, plain, m_context);
     if (needsNetwork())
         stage.showNetwork(m_scenario);
     giveStepTo(stage);
@@ -390,7 +409,9 @@ bool StageView::event(QEvent* event) {
 }
 
 QString StageView::description() const {
-    return stageInWords(m_frame, m_scenario);
+    const QString words = stageInWords(m_frame, m_scenario);
+    return showsMemory(m_scenario, m_context) ? memoryInWords(m_scenario, m_context) + u' ' + words
+                                              : words;
 }
 
 } // namespace ringside

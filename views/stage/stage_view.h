@@ -37,6 +37,8 @@ public:
     void setTheme(const Theme&);
     /// Another scenario: forgets the run on screen and shows the idle picture.
     void setScenario(const Scenario&);
+    /// It lasts until another one is set.
+    void setContext(const SceneContext&);
     /// Before the first run: the topology at rest and what Run will do.
     void showIdle();
     /// Whether it asks for Run while there is nothing to show.
@@ -47,7 +49,8 @@ public:
     /// The latest states of a run whose current step is not complete; see unfinishedFrame(). It
     /// covers whatever else is set, until it is cleared.
     void setUnfinished(std::optional<StageFrame> frame);
-    /// Whether the corner states the slow-motion scale. Off where a playback bar states it.
+    /// Whether the corner states the slow-motion scale. Off where a playback bar states it; the
+    /// title then says that this is a replay.
     void setShowsScale(bool shows) { m_showsScale = shows; }
     /// Leaves out the entries with these texts.
     void omitFromKey(const QStringList& texts);
@@ -135,6 +138,7 @@ private:
     std::vector<ChangeEvent> m_settingChanges; ///< by time
     std::size_t m_appliedChanges = 0;
     Scenario m_scenario; ///< with that many of them
+    SceneContext m_context;
     bool m_starting = false;
     bool m_asks = true;
     bool m_marksContributions = true;

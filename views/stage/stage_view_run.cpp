@@ -90,13 +90,13 @@ void StageView::setMachines(const std::vector<MachineRow>& machines) {
 }
 
 void StageView::beginRun(const Scenario& scenario) {
-    m_annotator = FrameAnnotator(scenario);
+    m_annotator = FrameAnnotator(scenario, m_context);
 }
 
 void StageView::addRows(const RunBatch& batch) {
     m_annotator.add(batch);
-    if (!batch.updates.empty()) {
-        m_sceneIsStale = true;
+    if (!batch.updates.empty() && m_plane == Plane::Lens) { // the ages of its gradients
+        updateFrame(m_frame.at);
         update();
     }
 }

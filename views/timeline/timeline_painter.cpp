@@ -296,8 +296,8 @@ void TimelinePainter::paintPlayhead(QPainter& painter, double x) const {
     const double top = m_layout.plot.top() - 2, bottom = m_layout.axis.top();
     painter.fillRect(QRectF(x - 2, top, 4, bottom - top), m_theme.panel);
     painter.fillRect(QRectF(x - 1, top, 2, bottom - top), m_theme.text);
-    const QPolygonF handle{QPointF(x - 6, top - 8), QPointF(x + 6, top - 8),
-        QPointF(x + 6, top - 4), QPointF(x, top + 2), QPointF(x - 6, top - 4)};
+    const QPolygonF handle{QPointF(x - 6, top), QPointF(x + 6, top), // below the steps' names
+        QPointF(x + 6, top + 3), QPointF(x, top + 9), QPointF(x - 6, top + 3)};
     painter.setPen(QPen(m_theme.panel, 1));
     painter.setBrush(m_theme.text);
     painter.drawPolygon(handle);

@@ -150,6 +150,28 @@ void RunPage::showPhase() {
     m_animation->omitFromKey(absent);
 }
 
+/// The headline's pair decides the picture, and which panels have something to show.
+void RunPage::showPair() {
+    const SetupAnswer& answer = m_bench.results.answer();
+    const Scenario& scenario = m_bench.session.scenario();
+    SceneContext context;
+    if (supports(scenario, Capability::GpuCosts))
+        context
+            = {scenario, answer.baseline ? std::optional(answer.baseline->scenario) : std::nullopt};
+    m_animation->setContext(context);
+    if (const bool isMemory = showsMemory(scenario, context);
+        std::exchange(m_showsMemory, isMemory) != isMemory)
+        applySplits();
+    const bool isOutOfMemory = showsOutOfMemory(scenario, context);
+    const bool hasWorkerPanel = !isOutOfMemory
+        && (!supports(scenario, Capability::GpuCosts) || m_workers->hasBarsOrWaits());
+    if (std::exchange(m_isOutOfMemory, isOutOfMemory) != isOutOfMemory
+        || hasWorkerPanel != m_hasWorkerPanel) {
+        m_hasWorkerPanel = hasWorkerPanel;
+        showPanels();
+    }
+}
+
 void RunPage::arrange() {
     m_rows->addWidget(enlargeablePanel(m_animation));
     m_rows->addWidget(enlargeablePanel(m_timeline));
@@ -202,6 +224,7 @@ void RunPage::connectViews() {
     connect(baselines, &BaselineButton::chosen, &m_bench.setup, &SetupEdits::setBaseline);
     connect(m_status->headline(), &Headline::offerAccepted, &m_bench.setup, &SetupEdits::accept);
     connect(&m_bench.results, &RunResults::changed, this, &RunPage::showPhase);
+    connect(&m_bench.results, &RunResults::changed, this, &RunPage::showPair);
     connect(m_status, &StatusStrip::priceWanted, m_charts, &ChartColumn::openPrice);
     connect(m_workers, &WorkerPanel::visibilityChanged, m_animation,
         [this](bool visible) { m_animation->setMarksContributions(!visible); });
@@ -257,7 +280,8 @@ void RunPage::addCommands(QMenu* menu) {
 
 void RunPage::showPanels() {
     const QStringList hidden = m_bench.settings.hiddenPanels();
-    m_rows->widget(1)->setVisible(showsDetails() && !hidden.contains("timeline"));
+    m_rows->widget(1)->setVisible(
+        showsDetails() && !hidden.contains("timeline") && !m_isOutOfMemory);
     const bool sourceShown = m_bench.session.scenario().python && !m_presenting;
     if (!sourceShown && m_area->currentWidget() == m_source->parentWidget())
         m_area->restore();
@@ -268,7 +292,7 @@ void RunPage::showPanels() {
     const bool chartsShown = m_presenting || !hidden.contains("charts");
     m_charts->setVisible(chartsShown);
     m_side->setVisible(sourceShown || chartsShown);
-    const bool workersShown = m_presenting || !hidden.contains("workers");
+    const bool workersShown = m_hasWorkerPanel && (m_presenting || !hidden.contains("workers"));
     m_workers->setVisible(workersShown);
     m_columns->widget(1)->setVisible(workersShown || sourceShown || chartsShown);
     fitRows();
@@ -286,8 +310,7 @@ void RunPage::fitRows() {
         panelHeight, available - nextTitleHeight - m_playback->sizeHint().height() - runPageGap);
     m_rows->widget(0)->setMinimumHeight(scrolls ? animationHeight : 0);
     m_rows->widget(1)->setMinimumHeight(scrolls ? panelHeight : 0);
-    const bool hasTwoPanelsBelow = !m_side->widget(0)->isHidden()
-        || supports(m_bench.session.scenario(), Capability::GpuCosts);
+    const bool hasTwoPanelsBelow = !m_side->widget(0)->isHidden();
     m_workers->setHeightLimit(height() * (hasTwoPanelsBelow ? 20 : 42) / 100);
 }
 
@@ -295,8 +318,11 @@ void RunPage::fitRows() {
 void RunPage::applySplits() {
     const QVariantList saved = m_bench.settings.splits();
     const std::tuple<QSplitter*, int, double> defaults[]{
-        {m_columns, 0, m_side->widget(0)->isHidden() ? 0.56 : 0.54}, {m_rows, 1, 0.65},
-        {m_side, 3, 0.63}};
+        {m_columns, 0,
+            m_showsMemory                       ? 0.64
+                : m_side->widget(0)->isHidden() ? 0.56
+                                                : 0.54},
+        {m_rows, 1, 0.65}, {m_side, 3, 0.63}};
     for (const auto& [splitter, index, fallback] : defaults) {
         const double chosen = saved.value(index).toDouble();
         constexpr int total = 10000; // above any screen size, so QSplitter scales both parts

@@ -57,6 +57,7 @@ private:
     void placePlayback();
     void showPanels();
     void showPhase();
+    void showPair();
     void fitRows();
     void applySplits();
     void saveSplits();
@@ -76,6 +77,8 @@ private:
     QBoxLayout *m_controlRow = nullptr, *m_pictureColumn = nullptr;
     QAction* m_detailsAction = nullptr;
     bool m_presenting = false;
+    bool m_isOutOfMemory = false; ///< then nothing shows training
+    bool m_hasWorkerPanel = true, m_showsMemory = false;
     bool m_hadDetails = true; ///< before the presentation
 };
 

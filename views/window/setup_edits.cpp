@@ -76,6 +76,14 @@ ScenarioRequest lastRequest(const WindowSettings& settings) {
     }
 }
 
+/// A change would have too little time to show. A run with faults goes on, or they would be lost.
+bool isNearlyOver(const Session& session) {
+    const RunStore& store = session.store();
+    return session.state() == SessionState::Running && store.epochIndex().progress() >= 0.75
+        && std::ranges::all_of(store.changes(),
+            [](const ChangeEvent& change) { return change.action == ChangeAction::Set; });
+}
+
 const QSlider* draggedSlider() {
     for (const QWidget* widget : QApplication::allWidgets())
         if (const auto* slider = qobject_cast<const QSlider*>(widget);
@@ -187,7 +195,7 @@ void SetupEdits::adoptLiveChanges() {
 
 bool SetupEdits::appliesLive(const Scenario& scenario) const {
     return m_session.acceptsLiveChanges() && differLiveOnly(m_session.scenario(), scenario)
-        && validate(scenario).empty();
+        && validate(scenario).empty() && !isNearlyOver(m_session);
 }
 
 /// Only what would have changed or restarted the run on screen, had it not ended. Other Python

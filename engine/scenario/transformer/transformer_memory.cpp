@@ -86,17 +86,17 @@ std::optional<MemoryExcess> memoryExcess(const Scenario& scenario) {
     const std::optional<TransformerSettings>& model = scenario.model.transformer;
     const ParameterBytes bytes = model ? parameterBytes(*model) : parameterBytes(Precision::Mixed);
     MemoryExcess excess;
-    if (model) {
-        excess.neededBytes = peakMemory(TransformerCosts(scenario)).low.total();
-    }
+    if (model)
+        excess.needed = peakMemory(TransformerCosts(scenario)).low;
     for (const WorkloadPreset& workload : workloadPresets()) { // at any compute time
         if (model || supports(scenario, Capability::Training)
             || scenario.cluster.gradientBytes != 4 * static_cast<double>(workload.parameters))
             continue;
         const MemoryFootprint state = shardedState(static_cast<double>(workload.parameters), bytes,
             zeroStageOf(scenario), scenario.cluster.workers);
-        excess = {state.total(), workload.gpuGib * gibibyte, true, std::string(workload.gpu)};
+        excess = {0, workload.gpuGib * gibibyte, true, std::string(workload.gpu), 0, state};
     }
+    excess.neededBytes = excess.needed.total();
     if (const std::optional<GpuSettings>& gpu = scenario.cluster.gpu; gpu && gpu->memoryBytes) {
         excess.capacityBytes = *gpu->memoryBytes;
         excess.gpu = gpuName(scenario.cluster);

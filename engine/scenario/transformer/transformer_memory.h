@@ -37,6 +37,7 @@ struct MemoryExcess {
     bool onlyModelState = false; ///< activations are not known
     std::string gpu; ///< its name; empty if it has none
     int bytesPerParameter = 0;
+    MemoryFootprint needed = {}; ///< by purpose
 };
 
 /// For transformers and workloads. Other scenarios name no GPU.

@@ -181,7 +181,7 @@ private slots:
                     std::ranges::equal(replay.frames[i - 1].nodes[std::size_t(node.rank)].stacks,
                         node.stacks, std::less_equal()));
             for (const MessageFrame& message : replay.frames[i].messages)
-                QVERIFY(message.slices >= 1 && message.slices <= workers);
+                QVERIFY(!message.number || (message.number >= 1 && message.number <= workers));
         }
         for (const NodeFrame& node : replay.frames.back().nodes) {
             QVERIFY(!node.stacks.empty());
@@ -203,12 +203,6 @@ private slots:
             longest = std::max(longest, places.size());
         }
         QVERIFY(longest >= 3);
-    }
-
-    void asynchronousWorkersAreAtDifferentSteps() {
-        const StageFrame frame = Replay(stragglerScenario(ArchitectureKind::PsAsync), 1).frames[1];
-        QVERIFY(frame.nodes[0].track.value_or(StepTrack()).done
-            > frame.nodes[3].track.value_or(StepTrack()).done + 1);
     }
 
     /// An epoch has five steps, so it ends within the second period of three.

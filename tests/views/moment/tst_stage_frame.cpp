@@ -241,7 +241,9 @@ private slots:
         StageFrame frame;
         frame.at = Time{30};
         frame.nodes = {{.rank = 0}, {.rank = 1}};
-        staleness.annotate(frame);
+        RoundSlice slice;
+        slice.states.resize(2);
+        staleness.annotate(frame, slice);
         QCOMPARE(node(frame, 0).buffer, "staleness 1");
         QCOMPARE(node(frame, 1).buffer, "staleness 7");
     }

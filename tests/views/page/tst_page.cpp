@@ -127,7 +127,7 @@ private slots:
         PageRequest request;
         request.runs = {recorded(scenarioFromJson(builtInScenarios().front().text), "first-run")};
         const QByteArray page = pageOf(request);
-        QVERIFY2(page.size() < 175'000, qPrintable(QString::number(page.size())));
+        QVERIFY2(page.size() < 177'000, qPrintable(QString::number(page.size())));
         const qsizetype player = block(page, "<script>", "</script>").size();
         QVERIFY2(player < 100'000, qPrintable(QString::number(player)));
         const qsizetype still = block(page, "<noscript>", "</noscript>").size();

@@ -33,7 +33,6 @@ struct Window {
         for (bool more = true; more;) {
             const RunBatch batch = reader.read();
             stage.addRows(batch);
-            updates.add(batch);
             changes.insert(changes.end(), batch.changes.begin(), batch.changes.end());
             count += batch.rounds.size();
             more = batch.more;
@@ -52,7 +51,6 @@ struct Window {
 
     RunReader reader;
     RoundReader rounds;
-    UpdateStaleness updates{reader.scenario()};
     RoundSlice slice;
     StageView stage;
     std::size_t count = 0;
@@ -154,9 +152,9 @@ class TestPageBrowser : public QObject {
             if (layout.scene) {
                 const QString call = "(({ runs: [run], shapesAt, layoutFor }) => "
                                      "shapesAt(run.roundAt(%1), %2, layoutFor(run, %3)))(ringside)";
-                compareShapes(sceneOf({scenario, window.slice, SliceIndex(window.slice, scenario),
-                                          window.updates},
-                                  layout.scene->area, layout.scene->textSize),
+                compareShapes(
+                    sceneOf({scenario, window.slice, SliceIndex(window.slice, scenario), {}},
+                        layout.scene->area, layout.scene->textSize),
                     frame.at,
                     m_browser->value(call.arg(round).arg(t, 0, 'g', 17).arg(size.width()))
                         .toArray());

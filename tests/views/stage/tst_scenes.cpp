@@ -16,6 +16,8 @@
 #include <QTemporaryDir>
 #include <QTest>
 
+#include <bit>
+
 using namespace ringside;
 
 namespace {
@@ -49,13 +51,27 @@ struct RecordedStep {
         slice = run.slice(reader, 1);
         index = SliceIndex(slice, scenario);
     }
-    SceneInput input() const { return {run.scenario(), slice, index, run.annotator.updates()}; }
+    SceneInput input() const { return {run.scenario(), slice, index, run.annotator.context()}; }
+    StageFrame frame(Time t) const {
+        return run.annotator.annotated(frameAt(slice, index, t), slice);
+    }
     StageScene scene() const { return sceneOf(input(), {0, 0, 1400, 500}, 14); }
 
     PageRun run;
     RoundSlice slice;
     SliceIndex index;
 };
+
+/// The animation's size and font at 1280x720: on Run with and without Details, while presenting, in
+/// Compare with two and three runs, and in a lesson.
+const std::pair<QSizeF, int> screens[]{{{748, 315}, 13}, {{670, 590}, 13}, {{770, 450}, 20},
+    {{590, 210}, 13}, {{390, 260}, 13}, {{620, 480}, 13}};
+
+QFont fontOf(int pixels) {
+    QFont font = QApplication::font();
+    font.setPixelSize(pixels);
+    return font;
+}
 
 bool overlap(const QRectF& a, const QRectF& b) {
     return a.adjusted(1, 1, -1, -1).intersects(b);
@@ -70,6 +86,33 @@ bool touches(const QRectF& mark, const CardPlace& card) {
         : overlap(mark, card.rect);
 }
 
+/// `labels`: all texts but those of messages and badges.
+QStringList faultsOfBadges(const StageLayout& layout, const StageFrame& frame,
+    const std::vector<TextRecorder::Text>& all, const std::vector<TextRecorder::Text>& labels) {
+    QStringList faults;
+    for (const NodeFrame& node : frame.nodes)
+        for (const QString& words : {badgeText(node), node.role}) {
+            const auto isIt = [&](const TextRecorder::Text& text) {
+                return !words.isEmpty() && text.words.endsWith(words)
+                    && layout.body.contains(text.box.center());
+            };
+            if (std::ranges::count_if(all, isIt) != 1)
+                continue;
+            const QRectF box = std::ranges::find_if(all, isIt)->box.adjusted(-5, -3, 5, 3);
+            for (const TextRecorder::Text& text : labels)
+                if (overlap(box, text.box))
+                    faults << words + " covers " + text.words;
+            for (std::size_t rank = 0; rank < layout.cards.size(); ++rank) {
+                if (Rank(rank) != node.rank && touches(box, layout.cards[rank]))
+                    faults << words + " is on another worker";
+                if (frame.nodes[rank].contribution == Contribution::Skipped
+                    && overlap(box, layout.contributionRect(layout.cards[rank])))
+                    faults << words + " is on a cross";
+            }
+        }
+    return faults;
+}
+
 QStringList faultsOf(const StagePainter& stage, const StageFrame& frame) {
     TextRecorder recorder;
     QPainter painter(&recorder);
@@ -79,7 +122,7 @@ QStringList faultsOf(const StagePainter& stage, const StageFrame& frame) {
     const std::vector<TextRecorder::Text> all = recorder.texts();
     StageFrame still = frame;
     still.messages.clear();
-    for (NodeFrame& node : still.nodes) { // badges are painted last, on a fill of their own
+    for (NodeFrame& node : still.nodes) { // messages pass behind the badges
         node.culprit = false;
         node.role.clear();
     }
@@ -103,6 +146,8 @@ QStringList faultsOf(const StagePainter& stage, const StageFrame& frame) {
         for (auto other = labels.begin(); other != text; ++other)
             if (overlap(text->box, other->box))
                 faults << text->words + " overlaps " + other->words;
+    if (!stage.layout().scene)
+        faults << faultsOfBadges(stage.layout(), frame, all, labels);
     // A pipeline's messages travel over its numbered passes.
     const bool isSchedule = frame.nodes.front().activations.has_value();
     for (const PlacedMark& mark : marks) {
@@ -155,7 +200,6 @@ private slots:
         for (const Architecture& row : catalog())
             QTest::newRow(std::string(row.id).c_str()) << int(row.kind);
     }
-    /// The two sizes are the animation's with Details and while presenting, at 1280x720.
     void nothingIsCoveredCutOrSmall() {
         QFETCH(int, kind);
         constexpr int frames = 6;
@@ -165,20 +209,16 @@ private slots:
             if (!isSampled(kind + workers, 4))
                 continue;
             ++clusters;
-            const RecordedStep step(
-                lectureScenario(ArchitectureKind(kind), workers, workers % 3 == 0));
+            const RecordedStep step(lectureScenario(ArchitectureKind(kind), workers,
+                workers % 3 == 0 || std::has_single_bit(unsigned(workers))));
             const LensClock clock(step.slice);
-            for (const auto& [size, pixels] :
-                {std::pair{QSizeF(748, 315), 13}, {QSizeF(770, 450), 20}}) {
-                QFont font = QApplication::font();
-                font.setPixelSize(pixels);
-                StagePainter stage(step.run.scenario(), Theme::light(), font, {QPointF(), size});
-                stage.setStep(step.run.scenario(), step.slice, step.index, step.run.annotator);
+            for (const auto& [size, pixels] : screens) {
+                StagePainter stage(
+                    step.run.scenario(), Theme::light(), fontOf(pixels), {QPointF(), size});
+                stage.setStep(step.run.scenario(), step.slice, step.index);
                 for (int i = 0; i < frames; ++i) {
-                    const StageFrame frame = step.run.annotator.annotated(
-                        frameAt(step.slice, step.index,
-                            clock.at(clock.duration() * (i + 0.5) / frames)),
-                        step.slice);
+                    const StageFrame frame
+                        = step.frame(clock.at(clock.duration() * (i + 0.5) / frames));
                     marks += stage.marksOf(frame).size();
                     if (const QStringList found = faultsOf(stage, frame); !found.isEmpty()) {
                         faults << QString("%1 workers at %2: %3")
@@ -268,20 +308,98 @@ private slots:
         for (const std::optional<Step> bound : {std::optional<Step>(), {1}}) {
             scenario.architecture.stalenessBound = bound;
             const RecordedStep step(scenario);
-            const StageScene scene = step.scene();
+            QVERIFY(!hasScene(scenario));
             const auto updates = step.run.annotator.updates().between(
                 step.slice.round.begin, step.slice.round.end);
             QVERIFY(updates.size() >= 5);
-            Step slowest = step.slice.round.step;
             for (const UpdateEvent& update : updates) {
-                const QStringList texts = rowTexts(scene, update.worker, update.at - Time{1});
-                QCOMPARE(texts.value(0), QString::number(update.age));
-                const Step lead = update.step - slowest;
-                slowest += update.worker == 4 ? 1 : 0;
-                QCOMPARE(texts.value(1),
-                    bound ? QString("%1 of 1").arg(lead) : QString::number(update.step + 1));
+                const auto push = std::ranges::find_if(step.slice.messages, [&](const auto& sent) {
+                    return sent.kind == MessageKind::Push && sent.from == update.worker
+                        && sent.step == update.step;
+                });
+                QVERIFY(push != step.slice.messages.end());
+                const StageFrame frame = step.frame(push->delivered - Time{1});
+                const auto shown = std::ranges::find(frame.messages, push->from,
+                    [](const MessageFrame& message) { return message.link.from; });
+                QVERIFY(shown != frame.messages.end() && shown->number == update.age);
+                const QString note = step.frame(push->queued - Time{1}).nodes[push->from].note;
+                QVERIFY(push->queued <= step.slice.round.begin
+                    || (note.startsWith("age ") && note.mid(4).toInt() <= update.age));
+                QCOMPARE(frame.centre.first, bound ? "Staleness bound 1" : "No staleness bound");
             }
         }
+    }
+
+    void aLargerMessageNeverLooksSmaller() {
+        using enum ArchitectureKind;
+        for (const int workers : {2, 4, 8, 16}) {
+            std::vector<Scenario> scenarios;
+            for (const ArchitectureKind kind : {Ring, Ps, PsAsync, P2p, Gossip, LocalSgd})
+                scenarios.push_back(lectureScenario(kind, workers));
+            scenarios.push_back(withSetting(scenarios.front(), "architecture.compression=top_k"));
+            for (const QSizeF& size : {QSizeF(748, 315), QSizeF(670, 590)}) {
+                std::map<double, std::pair<double, double>> lengths; // least and most, by bytes
+                for (const Scenario& scenario : scenarios) {
+                    const RecordedStep step(scenario);
+                    const StageLayout layout = layoutStage(scenario, {QPointF(), size});
+                    QCOMPARE(layout.cards[0].style == CardStyle::Round || workers > 8
+                            || hasServers(scenario.architecture.kind),
+                        true);
+                    const MessageEvent& sent = step.slice.messages.back();
+                    const StageFrame frame = step.frame(sent.delivered - Time{1});
+                    const PlacedMark mark = placeMarks(frame, layout).back();
+                    const double length = 2 * (mark.radius + mark.reach);
+                    auto& [least, most]
+                        = lengths.try_emplace(std::round(100 * mark.message->share), length, length)
+                              .first->second;
+                    least = std::min(least, length);
+                    most = std::max(most, length);
+                }
+                QVERIFY(lengths.size() >= 3);
+                for (auto larger = std::next(lengths.begin()); larger != lengths.end(); ++larger)
+                    QVERIFY2(larger->second.first >= std::prev(larger)->second.second,
+                        qPrintable(QString("%1 workers at %2: %3 % is %4 long, a smaller one %5")
+                                       .arg(workers)
+                                       .arg(size.height())
+                                       .arg(larger->first)
+                                       .arg(larger->second.first)
+                                       .arg(std::prev(larger)->second.second)));
+            }
+        }
+    }
+
+    /// arXiv 1910.02054: 8.03 billion parameters of 18 bytes do not fit into 80 GiB.
+    void aTransformerShowsItsMemoryWhereThatIsThePoint() {
+        const Scenario sharded = scenarioFromJson(
+            std::ranges::find(builtInScenarios(), "llama-3-8b", &BuiltInScenario::name)->text);
+        const Scenario ring = adaptedTo(sharded, ArchitectureKind::Ring);
+        const auto textsOf = [](const Scenario& scenario, const SceneContext& context) {
+            QStringList texts;
+            for (const SceneShape& shape :
+                sceneAtRest(scenario, context, {0, 0, 700, 450}, 14).shapes)
+                texts << shape.text;
+            return texts;
+        };
+        const QStringList pair = textsOf(sharded, {.baseline = ring});
+        for (const char* text : {"175 GiB: too much", "43.6 GiB", "80 GiB", "64 full copies"})
+            QVERIFY2(pair.contains(text), text);
+        QVERIFY(textsOf(sharded, {}).contains("43.6 GiB"));
+        QVERIFY(!showsMemory(sharded, {.baseline = withSetting(sharded, "latency=1ms")}));
+        QVERIFY(
+            showsMemory(sharded, {.baseline = withSetting(sharded, "architecture.zero_stage=2")}));
+        QVERIFY(textsOf(ring, {.hidesResults = true}).filter("GiB").isEmpty());
+
+        const RecordedStep step(ring);
+        const StageFrame frame = step.frame(step.slice.messages.back().delivered - Time{1});
+        QVERIFY(frame.messages.empty());
+        QCOMPARE(std::ranges::count(frame.nodes, Activity::Idle, &NodeFrame::activity), 64);
+        for (const Scenario& scenario :
+            {sharded, ring, adaptedTo(sharded, ArchitectureKind::Pipeline)})
+            for (const auto& [size, pixels] : screens) {
+                const StagePainter stage(scenario, Theme::light(), fontOf(pixels),
+                    {QPointF(), size}, false, {.baseline = ring});
+                QCOMPARE(faultsOf(stage, frame).join("; "), "");
+            }
     }
 
     void tensorBlocksFollowThePairsOfLayers() {
@@ -299,4 +417,6 @@ private slots:
 };
 
 QTEST_MAIN(ScenesTest)
+#include "engine/scenario/schema/scenario_json.h"
 #include "tst_scenes.moc"
+#include "views/portable/stage/stage_captions.h"

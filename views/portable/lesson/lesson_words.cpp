@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/portable/lesson/answer_columns.h"
 #include "views/portable/lesson/lesson_parts.h"
+#include "views/portable/scene/scenes.h"
 
 #include <QCoreApplication>
 
@@ -136,7 +137,9 @@ Json lessonJson(const Lesson& lesson) {
 
 Json lessonWords(PreparedLesson& lesson, PlayedRuns& runs, TryResults results) {
     Json acts = Json::object(), numbers = Json::object();
-    const std::map<std::string, ShownRounds> shown = shownRuns(lesson);
+    std::map<std::string, ShownRounds> shown = shownRuns(lesson);
+    if (const auto first = shown.find(lesson.picture(Act::Situation).run); first != shown.end())
+        first->second.hidesResults = hasScene(lesson.rehearsal().scenario(first->first));
     for (const LessonRun& run : lesson.lesson().runs) // the first one gives the page its hue
         if (const auto rounds = shown.find(run.name); rounds != shown.end())
             numbers[run.name] = runs.add(lesson.rehearsal().scenario(run.name),

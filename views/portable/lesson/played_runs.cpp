@@ -41,7 +41,7 @@ int PlayedRuns::add(const Scenario& scenario, const std::string& record, ShownRo
     request.mostRounds = rounds.most;
     if (rounds.first > 0 && rounds.most != std::numeric_limits<std::size_t>::max())
         request.rounds = {0, rounds.first - 1};
-    const PageRun run = readPageRun(record, m_goesOn, false);
+    const PageRun run = readPageRun(record, m_goesOn, false, {.hidesResults = rounds.hidesResults});
     if (run.empty())
         throw FileError(
             "Cannot show one of this lesson's runs because that run completed no steps.");

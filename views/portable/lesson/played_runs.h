@@ -16,6 +16,7 @@ namespace ringside {
 struct ShownRounds {
     std::size_t most = 0;
     Step first = 0; ///< if positive, as many from its start are kept instead of a selection
+    bool hidesResults = false; ///< see SceneContext
     auto operator<=>(const ShownRounds&) const = default;
 };
 

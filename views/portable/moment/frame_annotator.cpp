@@ -52,9 +52,21 @@ void showFatalLoss(StageFrame& frame, const std::vector<ChangeEvent>& changes, i
     frame.centre = std::pair<QString, QString>();
 }
 
+StageFrame outOfMemoryFrame(const StageFrame& simulated) {
+    StageFrame frame{.at = simulated.at,
+        .headline = StageText::tr("the model does not fit, so it cannot be trained")};
+    for (const NodeFrame& node : simulated.nodes)
+        frame.nodes.push_back({.rank = node.rank,
+            .server = node.server,
+            .state = NodeState::Finished,
+            .action = StageText::tr("out of memory"),
+            .idle = true});
+    return frame;
+}
+
 } // namespace
 
-FrameAnnotator::FrameAnnotator(const Scenario& scenario)
+FrameAnnotator::FrameAnnotator(const Scenario& scenario, const SceneContext& context)
     : m_workers(scenario.cluster.workers)
     , m_buffers(scenario)
     , m_residuals(scenario)
@@ -62,6 +74,12 @@ FrameAnnotator::FrameAnnotator(const Scenario& scenario)
     , m_computes(scenario) {
     if (scenario.cluster.emulate)
         takeMachines(scenario);
+    setContext(scenario, context);
+}
+
+void FrameAnnotator::setContext(const Scenario& scenario, const SceneContext& context) {
+    m_context = context;
+    m_isOutOfMemory = showsOutOfMemory(scenario, context);
 }
 
 void FrameAnnotator::takeMachines(const Scenario& scenario) {
@@ -103,6 +121,8 @@ void FrameAnnotator::setChanges(std::vector<ChangeEvent> changes) {
 }
 
 StageFrame FrameAnnotator::annotated(StageFrame frame, const RoundSlice& slice) const {
+    if (m_isOutOfMemory)
+        return outOfMemoryFrame(frame);
     // A fatal fault follows the last complete round, so that round's final frame shows it.
     markFaults(frame, m_ended && frame.at >= m_lastRoundEnd ? Time::max() : frame.at);
     for (NodeFrame& node : frame.nodes)
@@ -126,7 +146,7 @@ StageFrame FrameAnnotator::annotated(StageFrame frame, const RoundSlice& slice) 
     if (std::ranges::count_if(frame.nodes, isLate) > maxLabels)
         for (std::size_t i = 0; i < frame.nodes.size(); ++i)
             frame.nodes[i].role = roles[i];
-    m_staleness.annotate(frame);
+    m_staleness.annotate(frame, slice);
     if (m_failed && frame.at >= m_lastRoundEnd) {
         showFatalLoss(frame, m_changes, m_workers);
         showBlocked(frame, m_workers);
@@ -136,6 +156,8 @@ StageFrame FrameAnnotator::annotated(StageFrame frame, const RoundSlice& slice) 
 }
 
 StageFrame FrameAnnotator::annotatedLive(StageFrame frame) const {
+    if (m_isOutOfMemory)
+        return outOfMemoryFrame(frame);
     markFaults(frame, Time::max());
     if (!frame.isUnfinished) // a straggler's outline would distract from the cause of a stall
         markStragglers(frame, m_lastRoundEnd);

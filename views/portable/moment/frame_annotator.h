@@ -3,6 +3,7 @@
 
 #include "views/portable/moment/compute_history.h"
 #include "views/portable/moment/left_overs.h"
+#include "views/portable/moment/scene_context.h"
 #include "views/portable/moment/send_buffers.h"
 #include "views/portable/moment/update_staleness.h"
 
@@ -14,7 +15,10 @@ namespace ringside {
 class FrameAnnotator {
 public:
     FrameAnnotator() = default;
-    explicit FrameAnnotator(const Scenario& scenario);
+    explicit FrameAnnotator(const Scenario& scenario, const SceneContext& context = {});
+
+    void setContext(const Scenario& scenario, const SceneContext& context);
+    const SceneContext& context() const { return m_context; }
 
     /// Takes the rows of a run file in order. Messages are not needed.
     void add(const RunBatch& batch);
@@ -44,6 +48,8 @@ private:
     void explainDelay(NodeFrame& node, Time start, Rank other, Time otherStart) const;
 
     int m_workers = 0;
+    SceneContext m_context;
+    bool m_isOutOfMemory = false;
     SendBuffers m_buffers;
     LeftOvers m_residuals;
     UpdateStaleness m_staleness;

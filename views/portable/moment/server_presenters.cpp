@@ -190,12 +190,6 @@ class AsyncServerPresenter : public ServerPresenter {
 public:
     bool hasStacks() const override { return false; }
     bool waitsForAll(const SliceIndex&) const override { return false; }
-    void fillCard(
-        NodeFrame& node, const RoundSlice& slice, const SliceIndex& index, Time t) const override {
-        ServerPresenter::fillCard(node, slice, index, t);
-        if (!node.server)
-            node.track = stepsAhead(node, slice, t);
-    }
     QString phase(StageFrame& frame, const RoundSlice& slice, const SliceIndex&) const override {
         return freePhase(frame, slice);
     }

@@ -3,6 +3,7 @@
 
 #include "engine/scenario/cluster/topology.h"
 #include "engine/words/catalog_words.h"
+#include "engine/words/number_text.h"
 #include "views/portable/moment/message_progress.h"
 #include "views/portable/moment/stage_words.h"
 
@@ -132,26 +133,33 @@ void fillMessages(StageFrame& frame, const RoundSlice& slice, const SliceIndex& 
             continue;
         if (!info(message.kind).control)
             busy.insert({link, tree});
-        const double size = index.largestBytes > 0 ? message.bytes.value / index.largestBytes : 1;
-        frame.messages.push_back({.index = i,
-            .link = link,
-            .position = elapsedFraction(message.start, message.delivered, t),
-            .size = size,
-            .mark = info(message.kind).mark,
-            .compressed = index.isCompressed(message),
-            .label = messageLabel(message, index),
-            .tree = tree,
-            .slices = index.presenter->slicesIn(i, slice, index),
-            .stackHeight = index.presenter->stackHeight(index),
-            .share = index.shareOf(message),
-            .unqueued = index.unqueuedShare(message),
-            .delivered = message.delivered});
+        frame.messages.push_back(messageFrameOf(i, slice, index));
+        frame.messages.back().position = elapsedFraction(message.start, message.delivered, t);
     }
     for (const auto& [link, tree] : busy)
         frame.links.push_back({link, tree, 1, {}});
 }
 
 } // namespace
+
+MessageFrame messageFrameOf(std::size_t i, const RoundSlice& slice, const SliceIndex& index) {
+    const MessageEvent& message = slice.messages[i];
+    const QString label = messageLabel(message, index);
+    const int summed = label.startsWith(u'c') ? index.presenter->slicesIn(i, slice, index) : 0;
+    // An eager-SGD sum also counts the workers that add nothing.
+    const bool isCounted = summed > 0 && index.presenter->stackHeight(index) <= maxCountedSum
+        && !isEager(index.kind);
+    return {.index = i,
+        .link = {message.from, message.to},
+        .mark = info(message.kind).mark,
+        .label = label,
+        .tree = treeOf(message),
+        .isSum = summed > 0,
+        .number = isCounted ? std::optional(summed) : std::nullopt,
+        .share = index.shareOf(message),
+        .unqueued = index.unqueuedShare(message),
+        .delivered = message.delivered};
+}
 
 Activity NodeFrame::activity() const {
     if (dead || frozen || idle)
@@ -175,6 +183,8 @@ Activity NodeFrame::activity() const {
 QString NodeFrame::shownNote() const {
     if (activity() == Activity::Sending && (awaitsTransit || !stacks.empty()))
         return {}; // it would change with every hop
+    if (track && activity() != Activity::Waiting)
+        return roundText(track->step);
     return note.isEmpty() && showsDetail ? detail : note;
 }
 
@@ -189,6 +199,12 @@ QString titleOf(const StageFrame& frame) {
     return capital(frame.sentence.isEmpty()
             ? frame.headline
             : QStringLiteral("%1: %2").arg(roundText(frame.number), frame.sentence));
+}
+
+QString replayTitleOf(const StageFrame& frame) {
+    return frame.sentence.isEmpty()
+        ? titleOf(frame)
+        : StageText::tr("Replay of step %1: %2").arg(countText(frame.number + 1), frame.sentence);
 }
 
 const StateEvent* stateAt(const std::vector<StateEvent>& states, Time t) {

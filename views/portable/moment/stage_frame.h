@@ -81,6 +81,8 @@ struct NodeFrame {
     /// A computing node shows its progress, unless it takes part in a sum or has just received one.
     bool showsProgress() const;
     QString shownNote() const;
+    /// Whether the parts of its sum show how many gradients they have.
+    bool countsGradients() const { return stackHeight <= maxCountedSum && !contribution; }
     bool operator==(const NodeFrame&) const = default;
 };
 
@@ -89,13 +91,11 @@ struct MessageFrame {
     std::size_t index = 0; ///< into RoundSlice::messages
     Link link;
     double position = 0; ///< 0 = leaves the sender, 1 = delivered
-    double size = 1; ///< bytes relative to the largest message of the round (area of the mark)
     Mark mark = Mark::Circle;
-    bool compressed = false; ///< the mark stands within the size of the whole
     QString label; ///< "c3", "g0", "w"
     int tree = 0; ///< of a double tree: in which of the two it travels
-    int slices = 0; ///< gradients in the sum that it carries; 0 if it is not drawn as a stack
-    int stackHeight = 0;
+    bool isSum = false; ///< a chunk of a sum, which shows its number and never its label
+    std::optional<int> number = {}; ///< the gradients in that sum, or a gradient's age
     double share = 1; ///< of the whole gradient
     double unqueued = 1; ///< the part of its time in transit that it would need on an idle link
     Time delivered = {};
@@ -132,6 +132,12 @@ struct StageFrame {
 
 /// What is happening, in one sentence: "Step 3: all others wait for W3".
 QString titleOf(const StageFrame&);
+
+/// The same for a screen whose other parts follow the training: "Replay of step 3: ...".
+QString replayTitleOf(const StageFrame&);
+
+/// One of the slice's messages, without its position.
+MessageFrame messageFrameOf(std::size_t message, const RoundSlice&, const SliceIndex&);
 
 /// The picture of a moment: a function of the slice and the time alone. Moments outside the round
 /// show its first and last state. The index must belong to the slice.

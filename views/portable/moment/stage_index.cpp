@@ -109,8 +109,6 @@ SliceIndex::SliceIndex(const RoundSlice& slice, const Scenario& scenario)
     std::map<std::tuple<Rank, MessageKind, int>, int> sent;
     for (std::size_t i = 0; i < slice.messages.size(); ++i) {
         const MessageEvent& message = slice.messages[i];
-        largestBytes = std::max(largestBytes, message.bytes.value);
-
         if (message.from < 0 || message.from >= nodes() || message.to < 0 || message.to >= nodes())
             continue;
         auto& out = outgoing[static_cast<std::size_t>(message.from)];
@@ -122,8 +120,6 @@ SliceIndex::SliceIndex(const RoundSlice& slice, const Scenario& scenario)
         out.push_back(i);
         incoming[static_cast<std::size_t>(message.to)].push_back(i);
     }
-    if (compressed)
-        largestBytes = std::max(largestBytes, gradientBytes / std::max(servers, 1));
     for (Rank worker = 0; worker < workers; ++worker)
         if (static_cast<std::size_t>(worker) < slice.states.size())
             computeEnd[static_cast<std::size_t>(worker)]

@@ -75,7 +75,6 @@ struct SliceIndex {
     /// For each memory row of a split model: the micro-batches that its worker stores from then on.
     std::vector<std::vector<int>> storedMicrobatches;
     BlockedTimes blocked;
-    double largestBytes = 0;
     /// The worker that arrived last, when it kept the others waiting for at least 5 % of the time
     /// that computing took; smaller differences are not worth pointing at.
     std::optional<Rank> culprit;
@@ -87,9 +86,6 @@ struct SliceIndex {
             return std::clamp(units - 1 - message.part / servers, 0, units - 1);
         const int parts = topologyOf(kind) == Topology::Ring ? 2 * workers : 1;
         return units > 0 ? std::clamp(message.part / parts, 0, units - 1) : 0;
-    }
-    bool isCompressed(const MessageEvent& message) const {
-        return compressed && info(message.kind).mark == Mark::Circle;
     }
     /// A message's size as a part of the whole gradient, at most 1.
     double shareOf(const MessageEvent&) const;

@@ -14,7 +14,8 @@
 
 namespace ringside {
 
-UpdateStaleness::UpdateStaleness(const Scenario& scenario) {
+UpdateStaleness::UpdateStaleness(const Scenario& scenario)
+    : m_bound(scenario.architecture.stalenessBound) {
     if (updatesOnArrival(scenario.architecture.kind))
         m_workers.resize(static_cast<std::size_t>(std::max(scenario.cluster.workers, 0)));
 }
@@ -28,7 +29,29 @@ void UpdateStaleness::add(const RunBatch& batch) {
         }
 }
 
-void UpdateStaleness::annotate(StageFrame& frame) const {
+std::optional<int> UpdateStaleness::ageOf(const MessageEvent& message) const {
+    const UpdateEvent* update
+        = message.kind == MessageKind::Push ? find(message.from, message.step) : nullptr;
+    return update ? std::optional(int(update->age)) : std::nullopt;
+}
+
+void UpdateStaleness::describeBound(StageFrame& frame) const {
+    if (!m_bound) {
+        frame.centre = {StageText::tr("No staleness bound"), StageText::tr("updates on arrival")};
+        return;
+    }
+    const int bound = int(*m_bound);
+    frame.centre = {StageText::tr("Staleness bound %1").arg(bound),
+        StageText::tr("steps ahead of the slowest")};
+    frame.sentence = StageText::tr("at most %n step(s) ahead of the slowest", nullptr, bound);
+}
+
+void UpdateStaleness::annotate(StageFrame& frame, const RoundSlice& slice) const {
+    if (m_workers.empty())
+        return;
+    describeBound(frame);
+    for (MessageFrame& message : frame.messages)
+        message.number = ageOf(slice.messages[message.index]);
     for (NodeFrame& node : frame.nodes) {
         if (static_cast<std::size_t>(node.rank) >= m_workers.size() || node.dead || node.frozen)
             continue;
@@ -36,6 +59,11 @@ void UpdateStaleness::annotate(StageFrame& frame) const {
         if (const auto next = std::ranges::lower_bound(own, std::size_t(versionAt(frame.at)));
             next != own.begin())
             node.buffer = StageText::tr("staleness %1").arg(m_updates[next[-1]].age);
+        const StateEvent* state = stateAt(slice.states[std::size_t(node.rank)], frame.at);
+        if (const UpdateEvent* update
+            = state && state->state == NodeState::Compute ? find(node.rank, state->step) : nullptr)
+            node.note = StageText::tr("age %1").arg(
+                std::max<std::int64_t>(0, versionAt(frame.at) - (update->version - update->age)));
     }
 }
 

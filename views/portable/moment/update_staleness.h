@@ -7,6 +7,7 @@
 #include "views/portable/moment/stage_frame.h"
 
 #include <cstdint>
+#include <optional>
 #include <span>
 #include <vector>
 
@@ -21,8 +22,10 @@ public:
     explicit UpdateStaleness(const Scenario&);
 
     void add(const RunBatch&);
-    /// Tells each worker the staleness of its latest applied gradient.
-    void annotate(StageFrame&) const;
+    /// Adds the age of each gradient, and the staleness bound.
+    void annotate(StageFrame&, const RoundSlice&) const;
+    /// The age with which the gradient in this message is applied; none for other messages.
+    std::optional<int> ageOf(const MessageEvent&) const;
 
     // All of these are about the first server.
     /// The number of updates up to and including a moment.
@@ -33,6 +36,9 @@ public:
     const UpdateEvent* find(Rank worker, Step) const;
 
 private:
+    void describeBound(StageFrame&) const;
+
+    std::optional<Step> m_bound;
     std::vector<UpdateEvent> m_updates; ///< by time
     std::vector<std::vector<std::size_t>> m_workers; ///< indices of their updates
 };

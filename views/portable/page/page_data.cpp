@@ -124,6 +124,9 @@ Json layoutData(const PageRun& run, const StageLayout& layout) {
     Json ports = Json::array();
     for (const QLineF& port : layout.ports)
         ports.push_back(lineData(port, origin));
+    Json reserved = Json::array();
+    for (const QRectF& rect : layout.reservedRects())
+        reserved.push_back(boxOf(rect, origin));
     for (const QLineF& trunk : layout.trunks)
         trunks.push_back(lineData(trunk, origin));
     for (const Link& link : run.links)
@@ -139,6 +142,7 @@ Json layoutData(const PageRun& run, const StageLayout& layout) {
         {"links", links}, {"middle", boxOf(layout.middle, origin)},
         {"markScale", tenth(100 * layout.markScale) / 100},
         {"dotRadius", tenth(layout.dotRadius())}, {"frameScale", layout.frameScale},
+        {"gradientRadius", tenth(layout.gradientRadius())}, {"reserved", reserved},
         {"ring", layout.topology == Topology::Ring},
         {"inMiddle", layout.traffic == TrafficPlace::Middle}, {"twoWay", layout.twoWay},
         {"racks", racksData(layout, origin)}, {"trees", treesData(layout, origin)},

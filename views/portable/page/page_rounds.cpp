@@ -41,6 +41,9 @@ std::vector<Time> changesIn(const PageRun& run, const RoundSlice& slice) {
         for (const MemoryEvent& row : worker)
             if (inside(row.at))
                 times.push_back(row.at);
+    for (const UpdateEvent& update :
+        run.annotator.updates().between(slice.round.begin, slice.round.end))
+        times.push_back(update.at);
     for (const ChangeEvent& change : run.store.changes())
         if (inside(change.at))
             times.push_back(change.at);
@@ -81,7 +84,7 @@ Json gaps(const Numbers& numbers) {
 
 /// What a card shows below its name, as a letter and numbers; see DIAGRAMS in card_diagrams.js.
 /// Fractions are in thousandths.
-QString diagramText(const NodeFrame& node) {
+QString diagramText(const NodeFrame& node, bool isRound) {
     QStringList fields;
     const auto add = [&](const char* letter, std::initializer_list<std::int64_t> numbers) {
         if (*letter)
@@ -90,15 +93,15 @@ QString diagramText(const NodeFrame& node) {
             fields << QString::number(number);
     };
     const auto milli = [](double value) { return std::llround(1000 * value); };
-    if (node.dead)
+    if (node.dead || node.idle)
         return {};
     if (!node.call.isEmpty()) {
         add("c", {});
     } else if (const auto& track = node.track) {
-        add("t", {track->step + 1, track->cells, track->done});
+        add("t", {track->cells, track->done});
     } else if (node.showsProgress()) {
         add("p", {});
-    } else if (const auto& rest = node.leftOver) {
+    } else if (const auto& rest = node.leftOver; rest && !isRound) {
         add("r", {milli(rest->gradient), milli(rest->rest), rest->lost});
     } else if (!node.stacks.empty()) {
         add("s", {node.stackHeight});
@@ -152,7 +155,8 @@ PageRounds::PageRounds(const PageRun& run)
     , m_reader(run.file, run.scenario()) {
     word({});
     for (const QSizeF& size : {QSizeF(960, 440), QSizeF(640, 460), QSizeF(380, 470)})
-        m_layouts.push_back(layoutStage(run.scenario(), QRectF(QPointF(), size)));
+        m_layouts.push_back(layoutStage(
+            run.scenario(), QRectF(QPointF(), size), 1, false, run.annotator.context()));
 }
 
 std::int64_t PageRounds::units(Time time) const {
@@ -187,7 +191,7 @@ std::string PageRounds::encode(std::size_t index) {
     return jsonText(row);
 }
 
-/// From, to, mark (+ 4: control, 8: in the second tree, 16: compressed), label, bytes, slices;
+/// From, to, mark (+ 4: control, 8: in the second tree, 16: a sum), label, bytes, number + 1;
 /// start, and from there to the end and to the first bit's arrival; the height of a stack.
 Json PageRounds::messages(const Round& round) {
     std::array<Json, 6> columns;
@@ -197,11 +201,13 @@ Json PageRounds::messages(const Round& round) {
     for (std::size_t i = 0; i < round.slice.messages.size(); ++i) {
         const MessageEvent& message = round.slice.messages[i];
         const MessageKindInfo& kind = info(message.kind);
-        const int mark = int(kind.mark) + 4 * int(kind.control) + 8 * treeOf(message)
-            + 16 * int(round.index.isCompressed(message));
-        const std::int64_t row[]{message.from, message.to, mark,
-            word(messageLabel(message, round.index)), std::llround(message.bytes.value),
-            round.index.presenter->slicesIn(i, round.slice, round.index)};
+        const MessageFrame shown = messageFrameOf(i, round.slice, round.index);
+        const int mark
+            = int(kind.mark) + 4 * int(kind.control) + 8 * shown.tree + 16 * int(shown.isSum);
+        const int number
+            = shown.number.value_or(m_run.annotator.updates().ageOf(message).value_or(-1));
+        const std::int64_t row[]{message.from, message.to, mark, word(shown.label),
+            std::llround(message.bytes.value), number + 1};
         for (std::size_t column = 0; column < columns.size(); ++column)
             columns[column].push_back(row[column]);
         starts.push_back(round.at(message.start));
@@ -243,9 +249,9 @@ PageRounds::Look PageRounds::lookOf(const NodeFrame& node) {
         word(node.leftOver         ? leftOverWords(node)
                 : node.activations ? StageText::tr("%1 stored").arg(node.activations->microbatches)
                                    : node.buffer),
-        word(diagramText(node)), word(node.damage), text(node.shownNote()), word(badgeText(node)),
-        word(footerText(node)), int(node.activity()),
-        int(node.communicating) + 2 * int(node.culprit),
+        word(diagramText(node, m_layouts.front().cards.front().style == CardStyle::Round)),
+        word(node.damage), text(node.shownNote()), word(badgeText(node)), word(footerText(node)),
+        int(node.activity()), int(node.communicating) + 2 * int(node.culprit),
         node.contribution ? int(*node.contribution) + 1 : 0, node.staleness};
 }
 
@@ -268,7 +274,9 @@ void PageRounds::addFrames(const Round& round, Json& row) {
         const bool hasStopped = m_run.unfinished
             && m_run.unfinished->round.step == round.slice.round.step
             && frame.at >= m_run.store.end()->cluster;
-        const Json now = Json::array({word(hasStopped ? stopSentence(m_run) : frame.sentence),
+        const Json now = Json::array({word(hasStopped                    ? stopSentence(m_run)
+                                              : frame.nodes.front().idle ? frame.headline
+                                                                         : frame.sentence),
             word(frame.centre.first), word(frame.centre.second),
             frame.waitingSince ? round.at(*frame.waitingSince) : -1});
         if (std::exchange(head, now) != now)
@@ -284,7 +292,7 @@ void PageRounds::addFrames(const Round& round, Json& row) {
 }
 
 Json PageRounds::scenesOf(const Round& round) {
-    const SceneInput input{m_run.scenario(), round.slice, round.index, m_run.annotator.updates()};
+    const SceneInput input{m_run.scenario(), round.slice, round.index, m_run.annotator.context()};
     Json numbers = Json::array();
     for (const StageLayout& layout : m_layouts)
         if (layout.scene)

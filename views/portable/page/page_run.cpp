@@ -99,7 +99,8 @@ std::vector<Time> readReceivingWaits(const std::string& file, const std::functio
 
 } // namespace
 
-PageRun readPageRun(const std::string& file, const std::function<bool()>& goesOn, bool withCharts) {
+PageRun readPageRun(const std::string& file, const std::function<bool()>& goesOn, bool withCharts,
+    const SceneContext& context) {
     RunReader reader(file,
         !supports(RunReader(file, RowsRead::AllButMessages).scenario(), Capability::BuiltInMessages)
             ? RowsRead::All
@@ -109,7 +110,7 @@ PageRun readPageRun(const std::string& file, const std::function<bool()>& goesOn
     run.hasCharts = withCharts;
     run.store.begin(reader.scenario());
     run.store.setHead(reader.scenario(), reader.host());
-    run.annotator = FrameAnnotator(reader.scenario());
+    run.annotator = FrameAnnotator(reader.scenario(), context);
     run.contributions.begin(reader.scenario());
     if (supports(run.scenario(), Capability::BuiltInMessages))
         for (const Link& link : linksOf(run.scenario()))

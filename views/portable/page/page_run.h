@@ -46,7 +46,7 @@ struct PageRun {
 };
 
 /// `goesOn` is asked after each batch of rows; false: PageStopped. Throws FileError.
-PageRun readPageRun(
-    const std::string& file, const std::function<bool()>& goesOn, bool withCharts = true);
+PageRun readPageRun(const std::string& file, const std::function<bool()>& goesOn,
+    bool withCharts = true, const SceneContext& = {});
 
 } // namespace ringside

@@ -48,7 +48,7 @@ nlohmann::json sharedSymbols() {
     nlohmann::json all{{"inks", inkNames}, {"control", symbolData(controlMessageSymbol())},
         {"cut", entryData(cutLinkEntry())}, {"message", symbolData(roundMessageSymbol({}))},
         {"weights", symbolData(squareMessageSymbol({}))},
-        {"compressed", symbolData(compressedMessageSymbol(0))},
+        {"messageSizes", {messageSizeExponent, minMessageSize, minLabelledMessageSize, dashLength}},
         {"freshAndStale", symbolData(contributionSymbol(Contribution::Fresh, 1))},
         {"tip", {tipLength, tipWidth}}, {"maxCountedSum", maxCountedSum}};
     const RoundMetrics& round = roundMetrics;

@@ -110,7 +110,7 @@ private:
 
     /// Each way between two racks: one gradient, against 2 (w - 1) / w of them in a flat ring.
     void drawTraffic(const QRectF& room) const {
-        if (room.height() < 3 * m_line)
+        if (room.height() < 3 * m_line || m_input.context.hidesResults)
             return;
         const double gradient = gradientBytes(m_input.scenario);
         const double ring = 2.0 * (m_workers - 1) / m_workers * gradient;

@@ -14,11 +14,13 @@ using SceneFunction = void (*)(StageScene&, const SceneInput&);
 /// For the scenes whose cells grow with the square of the workers.
 constexpr int maxDetailedWorkers = 32;
 
-SceneFunction sceneFunctionOf(const Scenario& scenario) {
+SceneFunction sceneFunctionOf(const Scenario& scenario, const SceneContext& context) {
     using enum ArchitectureKind;
     const int workers = scenario.cluster.workers;
     if (workers < 1 || !supports(scenario, Capability::BuiltInMessages))
         return nullptr;
+    if (showsMemory(scenario, context))
+        return drawMemoryScene;
     const ArchitectureKind kind = executedKind(scenario);
     const bool detailed = workers <= maxDetailedWorkers;
     if (splitsModel(kind)) {
@@ -30,8 +32,6 @@ SceneFunction sceneFunctionOf(const Scenario& scenario) {
         return grid.stages == 1 && grid.tensorRanks > 1 && detailed ? drawTensorScene
                                                                     : drawPipelineScene;
     }
-    if (updatesOnArrival(kind))
-        return drawStalenessScene;
     if (!detailed || workers == 1)
         return nullptr;
     if (shardsState(kind))
@@ -45,8 +45,8 @@ SceneFunction sceneFunctionOf(const Scenario& scenario) {
 
 } // namespace
 
-bool hasScene(const Scenario& scenario) {
-    return sceneFunctionOf(scenario) != nullptr;
+bool hasScene(const Scenario& scenario, const SceneContext& context) {
+    return sceneFunctionOf(scenario, context) != nullptr;
 }
 
 StageScene sceneOf(const SceneInput& input, const QRectF& area, double textSize) {
@@ -54,13 +54,14 @@ StageScene sceneOf(const SceneInput& input, const QRectF& area, double textSize)
     scene.cards.resize(std::size_t(input.scenario.cluster.workers)
         + std::size_t(std::max(0, serverCount(input.scenario))));
     scene.shapes.reserve(3 * input.slice.messages.size());
-    if (const SceneFunction draw = sceneFunctionOf(input.scenario))
+    if (const SceneFunction draw = sceneFunctionOf(input.scenario, input.context))
         draw(scene, input);
     return scene;
 }
 
-StageScene sceneAtRest(const Scenario& scenario, const QRectF& area, double textSize) {
-    return sceneOf({scenario, {}, {}, {}}, area, textSize);
+StageScene sceneAtRest(
+    const Scenario& scenario, const SceneContext& context, const QRectF& area, double textSize) {
+    return sceneOf({scenario, {}, {}, context}, area, textSize);
 }
 
 } // namespace ringside

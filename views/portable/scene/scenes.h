@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "views/portable/moment/scene_context.h"
 #include "views/portable/moment/stage_index.h"
-#include "views/portable/moment/update_staleness.h"
 #include "views/portable/scene/scene.h"
 
 #include <QCoreApplication>
@@ -18,23 +18,29 @@ struct SceneInput {
     const Scenario& scenario;
     const RoundSlice& slice;
     const SliceIndex& index;
-    const UpdateStaleness& updates;
+    const SceneContext& context;
 };
 
 /// Whether the scenario is drawn as a scene, and not as a network of nodes and links.
-bool hasScene(const Scenario&);
+bool hasScene(const Scenario&, const SceneContext& = {});
 /// The scenario must have a scene.
 StageScene sceneOf(const SceneInput&, const QRectF& area, double textSize);
-StageScene sceneAtRest(const Scenario&, const QRectF& area, double textSize);
+StageScene sceneAtRest(const Scenario&, const SceneContext&, const QRectF& area, double textSize);
 
 // What sceneOf() chooses from, each in a file of its name.
 void drawChunkGridScene(StageScene&, const SceneInput&);
+void drawMemoryScene(StageScene&, const SceneInput&);
 void drawPipelineScene(StageScene&, const SceneInput&);
 void drawRackScene(StageScene&, const SceneInput&);
 void drawShardScene(StageScene&, const SceneInput&);
-void drawStalenessScene(StageScene&, const SceneInput&);
 void drawTensorScene(StageScene&, const SceneInput&);
 void drawTransformerScene(StageScene&, const SceneInput&);
+
+/// The right part of the memory scene.
+void drawWeightGrid(StageScene&, const SceneInput&, const QRectF& room);
+
+/// What the memory scene shows, for screen readers.
+QString memoryInWords(const Scenario&, const SceneContext&);
 
 /// "52,300 tokens/s, MFU 41 %" for a recorded step of a transformer; otherwise empty.
 QString throughputText(const SceneInput&);

@@ -162,15 +162,18 @@ private:
     /// One sweep per collective: it follows the chunk that leaves the first worker.
     void drawMessages() const {
         const QString labels[]{QStringLiteral("w"), QStringLiteral("g")};
-        const double side = 1.6 * m_scene.textSize;
+        const double side = std::min(1.6 * m_scene.textSize, m_columns.band(Weights).height());
         for (std::size_t i = 0; i < m_input.slice.messages.size(); ++i) {
             const MessageEvent& message = m_input.slice.messages[i];
             const Band band = bandOf(message);
             if (ownerOf(message) != (band == Weights ? 0 : m_workers - 1))
                 continue;
+            const QRectF from = row(message.from, band, unitOf(message)),
+                         all = m_columns.band(band);
+            const double y = std::max(
+                all.top() + side / 2, std::min(from.center().y(), all.bottom() - side / 2));
             m_scene.message(i, info(message.kind).mark,
-                {row(message.from, band, unitOf(message)).center(),
-                    row(message.to, band, unitOf(message)).center()},
+                {from.center().x(), y, m_columns.cell(message.to, band).center().x(), y},
                 {side, side}, labels[band], transitOf(message));
         }
     }

@@ -3,6 +3,7 @@
 
 #include "engine/answer/setup_answer.h"
 #include "engine/answer/step_profile.h"
+#include "engine/answer/what_if_result.h"
 #include "engine/results/simulation_cost.h"
 #include "engine/scenario/architectures.h"
 #include "engine/scenario/cluster/random_timing.h"
@@ -48,6 +49,19 @@ int hopsOfSteps(ModelInput input, Step steps) {
     return static_cast<int>(std::llround(hopsInARow(input)) * exchanges);
 }
 
+/// A transformer has a picture of its memory.
+void addMemory(StepBars& bars) {
+    const auto savesMemory = [](const StepBar& bar) {
+        const ArchitectureKind kind = bar.scenario.architecture.kind;
+        return (shardsState(kind) || splitsModel(kind))
+            && !supports(bar.scenario, Capability::GpuCosts);
+    };
+    if (std::ranges::any_of(bars, savesMemory)
+        && bars[0].scenario.architecture != bars[1].scenario.architecture)
+        for (StepBar& bar : bars)
+            bar.memoryBytes = peakWorkerMemory(bar.scenario).total();
+}
+
 } // namespace
 
 StepBars simulateStepBars(
@@ -79,6 +93,7 @@ StepBars simulateStepBars(
         if (bar.pattern.hasEvents)
             bar.hops = hopsOfSteps(side.input, std::llround(bar.steps));
     }
+    addMemory(bars);
     return bars;
 }
 

@@ -22,6 +22,8 @@ struct StepBarsText {
     Q_DECLARE_TR_FUNCTIONS(StepBars)
 };
 
+constexpr double memoryLines = 3.3;
+
 QString stepCountText(double count) {
     return count >= 100 ? countText(std::llround(count)) : QLocale().toString(count, 'g', 3);
 }
@@ -49,6 +51,12 @@ QStringList barNotes(const StepBar& bar) {
         return {StepBarsText::tr("%1 sends nothing").arg(worker), worker};
     const QString sent
         = StepBarsText::tr("%1 sends %2").arg(worker, bytesText(pattern.bytes * bar.steps));
+    if (bar.hops == 0 && scenario.cluster.gpusPerNode
+        && pattern.bytesToOtherRacks > 0) { // a node's own links hardly count
+        const QString far = StepBarsText::tr("%1 to other nodes")
+                                .arg(bytesText(pattern.bytesToOtherRacks * bar.steps));
+        return {StepBarsText::tr("%1 sends %2").arg(worker, far), far, worker};
+    }
     if (bar.hops == 0)
         return {sent, worker};
     const QString count = bar.hops == 1 ? StepBarsText::tr("1 hop")
@@ -96,6 +104,8 @@ public:
         const double top = sideTop(2) + 0.2;
         drawKey(row(top, 1));
         drawWaits(row(top + 1.1, 1), moment.waits);
+        if (m_memoryLines > 0)
+            drawMemory(top + 2.4);
     }
 
 private:
@@ -195,6 +205,20 @@ private:
         }
     }
 
+    void drawMemory(double top) const {
+        m_scene.text(row(top, 1), {StepBarsText::tr("Memory per worker")}, {Ink::Text, -1, true});
+        const double largest = std::max(m_bars[0].memoryBytes, m_bars[1].memoryBytes);
+        for (std::size_t side = 0; side < m_bars.size(); ++side) {
+            const StepBar& bar = m_bars[side];
+            const QRectF line = row(top + 1 + static_cast<double>(side), 1);
+            const QRectF box = columnsOf(line, 1, 0, 0.55 * bar.memoryBytes / largest);
+            const QString bytes = bytesText(bar.memoryBytes);
+            m_labels[side].box(box.adjusted(0, 2, 0, -2), Ink::Text);
+            m_labels[side].text(line.adjusted(box.width() + 6, 0, 0, 0),
+                {QStringLiteral("%1: %2").arg(bar.name, bytes), bytes}, {Ink::Text, -1, true});
+        }
+    }
+
     /// A cell for each worker, filled by the share of the training in which it has waited.
     void drawWaits(const QRectF& line, const std::vector<double>& waits) const {
         if (waits.empty())
@@ -224,10 +248,19 @@ private:
     std::array<StageScene, 2>& m_labels;
     const StepBars& m_bars;
     double m_line = m_scene.lineHeight();
-    double m_barLines = std::clamp((m_scene.area.height() / m_line - 5.9) / 2, 0.8, 2.0);
+    double m_memoryLines = m_bars[0].memoryBytes > 0
+            && m_scene.area.height() / m_line >= minStepBarsHeight + memoryLines
+        ? memoryLines
+        : 0;
+    double m_barLines
+        = std::clamp((m_scene.area.height() / m_line - 5.9 - m_memoryLines) / 2, 0.8, 2.0);
 };
 
 } // namespace
+
+double fullHeightOf(const StepBars& bars) {
+    return fullStepBarsHeight + (bars[0].memoryBytes > 0 ? memoryLines : 0);
+}
 
 StepBarsScene stepBarsScene(const StepBars& bars, const StepBarsMoment& moment, const QRectF& area,
     double textSize, double corner) {
@@ -263,6 +296,11 @@ QString stepBarsDescription(const StepBars& bars) {
                      .arg(bar.name, durationText(bar.seconds), shareText(bar.pattern.computing),
                          shareText(bar.pattern.sending), shareText(bar.pattern.waiting),
                          barNotes(bar).first());
+    for (const StepBar& bar : bars)
+        if (bar.memoryBytes > 0)
+            lines << QStringLiteral("%1, %2: %3")
+                         .arg(StepBarsText::tr("Memory per worker"), bar.name,
+                             bytesText(bar.memoryBytes));
     return lines.join(u'\n');
 }
 

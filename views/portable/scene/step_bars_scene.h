@@ -22,6 +22,8 @@ struct StepBarsScene {
 
 /// In lines of text.
 inline constexpr double minStepBarsHeight = 7.6, fullStepBarsHeight = 10;
+/// With the bars of memory, if there are any.
+double fullHeightOf(const StepBars&);
 
 /// `corner`: the width at the right of the title that stays free.
 StepBarsScene stepBarsScene(

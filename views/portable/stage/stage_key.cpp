@@ -25,10 +25,18 @@ KeyEntry plainMessageEntry(const QString& text, const char* label = "") {
 KeyEntries stackKey(const Scenario& scenario) {
     if (scenario.architecture.compression != Compression::None)
         return {};
-    return {swatchEntry(Ink::FirstSum,
+    const auto entry = [workers = scenario.cluster.workers](int count, const QString& text) {
+        const Ink ink = count == 1 ? Ink::FirstSum : Ink::CompleteSum;
+        if (workers > maxCountedSum)
+            return swatchEntry(ink, text);
+        Symbol counted = boxSymbol(ink, ink, 0.85, QString::number(count));
+        counted.labelInk = textOnSum(ink);
+        return KeyEntry{counted, text};
+    };
+    return {entry(1,
                 hasLocalSteps(scenario.architecture.kind) ? StageText::tr("one worker's weights")
                                                           : StageText::tr("one gradient")),
-        swatchEntry(Ink::CompleteSum, StageText::tr("complete sum"))};
+        entry(scenario.cluster.workers, StageText::tr("complete sum"))};
 }
 
 KeyEntries contributionKey(const Scenario& scenario) {
@@ -49,13 +57,15 @@ KeyEntries familyKey(const Scenario& scenario, bool hasDiagrams) {
         key.insert(key.end(),
             {plainMessageEntry(StageText::tr("weights"), "w"),
                 swatchEntry(Ink::FirstSum, StageText::tr("one gradient"))});
+    if (updatesOnArrival(kind))
+        key.push_back(plainMessageEntry(StageText::tr("gradient, age in updates"), "3"));
     const bool gossips = familyOf(kind) == Family::Gossip;
     if (hasServers(kind) || gossips)
         key.push_back(plainMessageEntry(StageText::tr("weights"), "w"));
     if (hasDiagrams && (gossips || hasLocalSteps(kind)))
         key.push_back(swatchEntry(Ink::Neutral, StageText::tr("one step")));
     if (scenario.architecture.compression != Compression::None)
-        key.push_back({compressedMessageSymbol(0.1), StageText::tr("compressed gradient")});
+        key.push_back({dotSymbol(Ink::Sending), StageText::tr("compressed gradient")});
     return key;
 }
 

@@ -177,6 +177,9 @@ bool placeOnEllipse(StageLayout& layout, CardStyle style, double stretch, double
             layout.cards.push_back(
                 {around(layout.body.center() + point, {d, d}), style, layout.scale});
         layout.middle = around(layout.body.center(), QSizeF(2 * a - d - 8 * k, 0.8 * (2 * b - d)));
+        if (const double between = 2 * a * (1 - 22 * k / b) - 34 * k; count == 4) // the messages
+            layout.middle = around(layout.body.center(),
+                {std::min(layout.middle.width(), between), layout.middle.height()});
         return true;
     }
     return false;
@@ -192,15 +195,13 @@ bool placeRoundStar(StageLayout& layout, int servers) {
     return false;
 }
 
-/// A circle where its workers are legible, else an ellipse. Python calls and the residuals of
-/// compression need the width of a card.
+/// A circle where its workers are legible, else an ellipse. Python calls need the width of a card.
 bool placeRound(StageLayout& layout, const Scenario& scenario) {
     const bool isCircular = layout.topology == Topology::Ring || layout.topology == Topology::Racks
         || layout.topology == Topology::Neighbours || layout.topology == Topology::Mesh;
     const bool isStar = layout.topology == Topology::Star;
     if ((!isCircular && !isStar) || layout.workers < 2 || layout.rackSize < layout.workers
-        || !supports(scenario, Capability::BuiltInMessages)
-        || scenario.architecture.compression != Compression::None)
+        || !supports(scenario, Capability::BuiltInMessages))
         return false;
     if (isStar)
         return placeRoundStar(layout, scenario.architecture.servers);
@@ -288,7 +289,7 @@ void setMarkScale(StageLayout& layout) {
         = std::min((style == CardStyle::Words ? 0.75 : 1) * layout.scale, 1.15 * layout.frameScale);
     if (style == CardStyle::Round)
         scale = std::min(scale,
-            std::max(0.7, (layout.twoWay && layout.workers > 2 ? 0.6 : 0.85) * layout.frameScale));
+            std::max(0.7, (layout.twoWay && layout.workers > 2 ? 0.62 : 0.85) * layout.frameScale));
     if (layout.hasTrees()) {
         scale = layout.discRadius / 21;
         for (Rank rank = 1; rank < layout.workers; ++rank)
@@ -390,6 +391,23 @@ QRectF StageLayout::contributionRect(const CardPlace& card) const {
     return around(card.rect.center() + corner * reach, {size, size});
 }
 
+std::vector<QRectF> StageLayout::reservedRects() const {
+    std::vector<QRectF> rects;
+    if (traffic == TrafficPlace::Middle)
+        rects.push_back(around(middle.center(),
+            {std::min(middle.width(), centreWidth * frameScale), 48 * frameScale}));
+    if (!sumScale.isEmpty())
+        rects.push_back(sumScale);
+    if (!racks.empty() && !middle.isEmpty())
+        rects.push_back(middle);
+    for (const RackPlace& rack : racks)
+        rects.emplace_back(rack.box.topLeft(), QSizeF(rack.box.width(), rack.head));
+    for (const std::vector<QPointF>& discs : trees)
+        for (const QPointF& disc : discs)
+            rects.push_back(around(disc, QSizeF(2, 2) * discRadius));
+    return rects;
+}
+
 double StageLayout::dotRadius() const {
     return grid.dense ? std::max(1.5, 6 * scale) : 4.5 * std::max(markScale, 0.8);
 }
@@ -423,8 +441,9 @@ QLineF StageLayout::path(Link link, int tree) const {
     return {cardEdge(from, a, b), cardEdge(to, b, a)};
 }
 
-StageLayout layoutStage(const Scenario& scenario, const QRectF& area, double words, bool plain) {
-    if (!hasScene(scenario))
+StageLayout layoutStage(const Scenario& scenario, const QRectF& area, double words, bool plain,
+    const SceneContext& context) {
+    if (!hasScene(scenario, context))
         return layoutNetwork(scenario, area, words, plain);
     StageLayout layout{.area = area,
         .traffic = TrafficPlace::LegendRow,
@@ -432,11 +451,11 @@ StageLayout layoutStage(const Scenario& scenario, const QRectF& area, double wor
         .topology = Topology::Mesh,
         .workers = scenario.cluster.workers,
         .rackSize = rackSize(scenario)};
-    placeFrame(layout, sceneKey(sceneAtRest(scenario, area, minTextPixels)), words);
+    placeFrame(layout, sceneKey(sceneAtRest(scenario, context, area, minTextPixels)), words);
     const double textSize = std::round(12 * layout.keyScale()), line = 1.45 * textSize;
     layout.notes = layout.body.adjusted(0, layout.body.height() - line, 0, 0);
     layout.scene = std::make_shared<const StageScene>(
-        sceneAtRest(scenario, layout.body.adjusted(0, 0, 0, -line), textSize));
+        sceneAtRest(scenario, context, layout.body.adjusted(0, 0, 0, -line), textSize));
     layout.cards = layout.scene->cards;
     layout.scale = layout.markScale = layout.frameScale;
     return layout;

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "engine/scenario/cluster/topology.h"
+#include "views/portable/moment/scene_context.h"
 #include "views/portable/moment/stage_frame.h"
 
 #include <QLineF>
@@ -116,15 +117,20 @@ struct StageLayout {
     }
     /// Where a worker's contribution to a partial allreduce is marked: at its outer corner.
     QRectF contributionRect(const CardPlace&) const;
-    /// Of a message that is drawn as a dot.
+    /// Of a message that is drawn as a dash.
     double dotRadius() const;
+    /// The radius that a whole gradient has where there is room, whatever the architecture.
+    double gradientRadius() const { return 14 * frameScale * std::min(1.0, 16.0 / workers); }
+    /// The words and marks that no label may cover. Cards and contributions are not among them.
+    std::vector<QRectF> reservedRects() const;
     /// The lane of a link from edge of card to edge of card, or to the start of a server's trunk.
     QLineF path(Link, int tree = eitherTree) const;
 };
 
 /// `words`: how much larger than usual texts shall be, as far as cards have room. `plain`: for a
 /// hall, there is no header.
-StageLayout layoutStage(const Scenario&, const QRectF& area, double words = 1, bool plain = false);
+StageLayout layoutStage(const Scenario&, const QRectF& area, double words = 1, bool plain = false,
+    const SceneContext& = {});
 /// The same as nodes and links, also where the scenario has a scene.
 StageLayout layoutNetwork(
     const Scenario&, const QRectF& area, double words = 1, bool plain = false);

@@ -226,11 +226,6 @@ Symbol controlMessageSymbol() {
     return {{{Ink::Sending, {{{0, -0.5}, {0.55, 0.45}, {-0.55, 0.45}}}}}, 1.1};
 }
 
-Symbol compressedMessageSymbol(double share) {
-    return {{{Ink::Sending, {circlePolygon(0.5)}}, {Ink::Panel, {circlePolygon(0.43)}},
-        {Ink::Sending, {circlePolygon(std::clamp(std::sqrt(share), 0.2, 1.0) / 2)}}}};
-}
-
 Symbol dotSymbol(Ink ink) {
     return {{{ink, {circlePolygon(0.27)}}}, 0.6};
 }

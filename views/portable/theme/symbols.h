@@ -104,8 +104,10 @@ Symbol squareMessageSymbol(const QString& label);
 /// centre, and its half width there.
 inline constexpr double tipLength = 2.1, tipWidth = 1.1;
 Symbol controlMessageSymbol();
-/// `share` of the full size, inside an outline of that size.
-Symbol compressedMessageSymbol(double share);
+/// A message's radius is this power of its share of the gradient, down to a legible minimum. In a
+/// crowd, it is a dash that is so many of those radii long.
+inline constexpr double messageSizeExponent = 1.0 / 3, minMessageSize = 0.3,
+                        minLabelledMessageSize = 0.8, dashLength = 3;
 /// A message among so many that there is no room for its contents.
 Symbol dotSymbol(Ink);
 Symbol crossSymbol(Ink);

@@ -1,0 +1,33 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "engine/record/stored_baseline.h"
+#include "engine/scenario/scenario.h"
+
+#include <optional>
+#include <vector>
+
+namespace ringside {
+
+/// What decides a run's picture besides the run itself.
+struct SceneContext {
+    std::optional<Scenario> setup; ///< if the run is a smaller simulation of it
+    std::optional<Scenario> baseline;
+    bool isSideBySide = false; ///< the baseline has a picture of its own
+    bool hidesResults = false; ///< before a lesson's vote
+
+    const Scenario& setupOf(const Scenario& run) const { return setup ? *setup : run; }
+    bool operator==(const SceneContext&) const = default;
+};
+
+/// For a run that is shown alone, with the baseline in its file.
+SceneContext sceneContextOf(const std::optional<StoredBaseline>&);
+/// For one of several runs: the first is the baseline of the others, and the second is its own.
+SceneContext sideBySideContext(const std::vector<Scenario>& runs, std::size_t index);
+
+/// Whether the picture shows that the model does not fit, and no training.
+bool showsOutOfMemory(const Scenario& run, const SceneContext&);
+/// Whether the picture is about what each GPU holds, and not about its messages.
+bool showsMemory(const Scenario& run, const SceneContext&);
+
+} // namespace ringside
