@@ -11471,18 +11471,6 @@
         <translation>Mit Adam in gemischter Genauigkeit, ohne Aktivierungen.</translation>
     </message>
     <message>
-        <source>Peak memory with fused kernels; a column for each stage.</source>
-        <translation>Spitzenbedarf mit fusionierten Kerneln; eine Säule pro Stufe.</translation>
-    </message>
-    <message>
-        <source>A column for each stage.</source>
-        <translation>Eine Säule pro Stufe.</translation>
-    </message>
-    <message>
-        <source>Peak memory with fused kernels; all GPUs hold as much.</source>
-        <translation>Spitzenbedarf mit fusionierten Kerneln; auf allen GPUs gleich.</translation>
-    </message>
-    <message>
         <source>Peak memory with fused kernels.</source>
         <translation>Spitzenbedarf mit fusionierten Kerneln.</translation>
     </message>
@@ -11521,6 +11509,10 @@
     <message>
         <source>gathered</source>
         <translation>geholt</translation>
+    </message>
+    <message>
+        <source>Peak memory with fused kernels. A column is one GPU.</source>
+        <translation>Spitzenbedarf mit fusionierten Kerneln. Eine Säule ist eine GPU.</translation>
     </message>
 </context>
 <context>
@@ -12952,10 +12944,6 @@
         <source>Staleness bound %1</source>
         <translation>Staleness-Schranke %1</translation>
     </message>
-    <message>
-        <source>steps ahead of the slowest</source>
-        <translation>Schritte vor dem langsamsten</translation>
-    </message>
     <message numerus="yes">
         <source>at most %n step(s) ahead of the slowest</source>
         <translation>
@@ -12970,6 +12958,18 @@
     <message>
         <source>gradient, age in updates</source>
         <translation>Gradient, Alter in Updates</translation>
+    </message>
+    <message>
+        <source>W0&apos;s gradient norm</source>
+        <translation>Gradientennorm von W0</translation>
+    </message>
+    <message>
+        <source>at bound</source>
+        <translation>voraus</translation>
+    </message>
+    <message>
+        <source>limits a worker&apos;s lead</source>
+        <translation>begrenzt den Vorsprung</translation>
     </message>
 </context>
 <context>
@@ -13184,16 +13184,24 @@
         <translation>%1: %2, davon %3 Rechnen, %4 Senden und %5 Warten (%6)</translation>
     </message>
     <message>
-        <source>%1, and the server&apos;s queue</source>
-        <translation>%1 und die Warteschlange des Servers</translation>
-    </message>
-    <message>
-        <source>%1 to other nodes</source>
-        <translation>%1 an andere Knoten</translation>
-    </message>
-    <message>
         <source>Memory per worker</source>
         <translation>Speicher pro Worker</translation>
+    </message>
+    <message>
+        <source>%1 leave a node, over the slower link</source>
+        <translation>%1 verlassen einen Knoten, über den langsameren Link</translation>
+    </message>
+    <message>
+        <source>%1 leave a node</source>
+        <translation>%1 verlassen einen Knoten</translation>
+    </message>
+    <message>
+        <source>%1 queue at a server</source>
+        <translation>%1 stauen sich an einem Server</translation>
+    </message>
+    <message>
+        <source>%1 of %2</source>
+        <translation>%1 zu %2</translation>
     </message>
 </context>
 <context>
@@ -15802,6 +15810,10 @@ Kein einzelner Worker war Letzter.</translation>
     <message>
         <source>%1 for %2 tokens (%3)</source>
         <translation>%1 für %2 Tokens (%3)</translation>
+    </message>
+    <message>
+        <source>The baseline may just fit.</source>
+        <translation>Die Vergleichsbasis passt vielleicht knapp.</translation>
     </message>
 </context>
 <context>
@@ -20641,6 +20653,10 @@ Quadrat: verworfen. Unterstrichen: Ergebnis verworfen. Getönte Spalte: volle Ru
         <source>built-in algorithm</source>
         <translation>eingebauter Algorithmus</translation>
     </message>
+    <message>
+        <source>simulated as if it fitted</source>
+        <translation>simuliert, als ob es passte</translation>
+    </message>
 </context>
 <context>
     <name>ringside::RunControls</name>
@@ -22489,6 +22505,10 @@ bei %2</translation>
     <message>
         <source>Show one step</source>
         <translation>Einen Schritt zeigen</translation>
+    </message>
+    <message>
+        <source>Simulating one step …</source>
+        <translation>Ein Schritt wird simuliert …</translation>
     </message>
 </context>
 <context>

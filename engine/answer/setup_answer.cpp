@@ -251,8 +251,10 @@ SetupAnswer outOfMemory(SetupAnswer answer, const QString& subject, const Memory
                            .arg(gibibyteText(peak.modelState()), gibibyteText(peak.activations));
     if (answer.baseline)
         answer.cause += u' '
-            + (answer.baseline->fits ? HeadlineText::tr("The baseline fits.")
-                                     : HeadlineText::tr("The baseline does not fit either."));
+            + (!answer.baseline->fits ? HeadlineText::tr("The baseline does not fit either.")
+                    : memoryVerdictId(answer.baseline->scenario) == "tight"
+                    ? HeadlineText::tr("The baseline may just fit.")
+                    : HeadlineText::tr("The baseline fits."));
     answer.cause = answer.cause.trimmed();
     return answer;
 }

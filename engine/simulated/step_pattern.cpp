@@ -17,9 +17,6 @@ namespace {
 /// The states and the sent messages of one node.
 class NodeTrace {
 public:
-    explicit NodeTrace(int rackSize)
-        : m_rackSize(rackSize) { }
-
     void add(const StateEvent& event) {
         m_states.push_back(event);
         if (event.state == NodeState::Compute)
@@ -88,12 +85,9 @@ private:
             if (firstReceivers.try_emplace(message.queued, message.to).first->second == message.to)
                 pattern.hopStarts.push_back(window.shareAt(message.start));
             pattern.bytes += message.bytes.value / steps;
-            if (message.from / m_rackSize != message.to / m_rackSize)
-                pattern.bytesToOtherRacks += message.bytes.value / steps;
         }
     }
 
-    int m_rackSize;
     std::vector<StateEvent> m_states;
     std::vector<MessageEvent> m_sent;
     std::map<Step, Time> m_stepStarts;
@@ -102,13 +96,23 @@ private:
 class WorkerTraces final : public TraceSink {
 public:
     explicit WorkerTraces(const Scenario& scenario)
-        : m_workers(
-            static_cast<std::size_t>(scenario.cluster.workers), NodeTrace(rackSize(scenario))) { }
-    void message(const MessageEvent& event) override { add(event.from, event); }
+        : m_workers(static_cast<std::size_t>(scenario.cluster.workers))
+        , m_rackSize(rackSize(scenario)) { }
+    void message(const MessageEvent& event) override {
+        add(event.from, event);
+        if (event.from / m_rackSize != event.to / m_rackSize)
+            m_leaving[event.from / m_rackSize] += event.bytes.value;
+    }
     void state(const StateEvent& event) override { add(event.node, event); }
     void step(const StepEvent& /*event*/) override { }
     void snapshot(const Snapshot& /*part*/) override { }
     const NodeTrace& of(Rank worker) const { return m_workers[static_cast<std::size_t>(worker)]; }
+    double mostLeavingOneRack() const {
+        double most = 0;
+        for (const auto& [rack, bytes] : m_leaving)
+            most = std::max(most, bytes);
+        return most;
+    }
 
 private:
     template <typename Event>
@@ -118,6 +122,8 @@ private:
     }
 
     std::vector<NodeTrace> m_workers;
+    int m_rackSize;
+    std::map<int, double> m_leaving; ///< bytes, by rack
 };
 
 Rank longestSender(const Scenario& scenario, const std::vector<NodeAccount>& accounts) {
@@ -152,7 +158,8 @@ StepPattern simulateStepPattern(Scenario scenario, const PatternOptions& options
     constexpr double maxDeviation = 0.02;
     const Step period = localStepCount(scenario.architecture);
     const Step least = std::max(options.shownSteps, period) + 3 * period;
-    scenario.training.steps = std::max(least, options.simulatedSteps / period * period);
+    const Step steps = std::max(least, options.simulatedSteps / period * period);
+    scenario.training.steps = steps;
     WorkerTraces traces(scenario);
     const RunPlan plan = planOf(scenario, options.samples, 0);
     Simulation simulation(scenario, plan, nullptr, traces);
@@ -165,6 +172,7 @@ StepPattern simulateStepPattern(Scenario scenario, const PatternOptions& options
     StepPattern means = trace.between(
         std::min(std::max(period, last / 4 / period * period), last - period), last);
     means.worker = worker;
+    means.bytesLeavingRack = traces.mostLeavingOneRack() / static_cast<double>(steps);
     if (options.shownSteps == 0)
         return withoutEvents(means);
     const Step end = std::max(last, options.shownSteps + period);
@@ -173,6 +181,7 @@ StepPattern simulateStepPattern(Scenario scenario, const PatternOptions& options
         || std::abs(shown.sending - means.sending) > maxDeviation)
         return withoutEvents(means);
     shown.worker = worker;
+    shown.bytesLeavingRack = means.bytesLeavingRack;
     shown.hasEvents = true;
     return shown;
 }

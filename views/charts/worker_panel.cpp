@@ -408,8 +408,11 @@ void WorkerPanel::paintEvent(QPaintEvent* event) {
 
 void WorkerPanel::paintBars(QPainter& painter) const {
     const std::optional<AnswerSide>& baseline = m_results.answer().baseline;
-    if (!bars() || !baseline)
+    if (!bars() || !baseline) {
+        painter.setPen(m_theme.secondary);
+        drawFirstFitting(painter, rect(), {tr("Simulating one step …")}, Qt::AlignHCenter);
         return;
+    }
     StepBarsMoment moment;
     // A reduced run has another step, and the live view has none.
     const LensPlayer& player = *m_navigator->player();

@@ -60,7 +60,8 @@ void VariantLane::createReplay() {
 }
 
 void VariantLane::setShowsTimeline(bool shown) {
-    m_timeline->setVisible(m_showsTimeline = shown);
+    m_showsTimeline = shown;
+    m_timeline->setVisible(shown && !m_isOutOfMemory);
 }
 
 void VariantLane::setTheme(const Theme& theme) {
@@ -84,6 +85,8 @@ void VariantLane::setRun(
     m_row = next;
     m_row.run = entry.run;
     m_timeline->setVariantName(m_name);
+    m_isOutOfMemory = showsOutOfMemory(scenario, context);
+    setShowsTimeline(m_showsTimeline);
     if (m_row.progress > 0 && !std::exchange(m_opened, true))
         m_run->session().open(m_row.file);
     if (m_opened && m_row.run)

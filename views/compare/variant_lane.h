@@ -63,6 +63,7 @@ private:
     QString m_name;
     RunSetRow m_row;
     bool m_showsTimeline = true;
+    bool m_isOutOfMemory = false;
     bool m_opened = false;
     double m_origin = 0, m_seconds = 0;
     AxisRange m_range;

@@ -55,7 +55,11 @@ StageAnimation::StageAnimation(const Scenario& scenario, std::vector<RoundSlice>
 
 void StageAnimation::addRound(RoundSlice slice) {
     std::vector<Time> hops;
-    if (m_style.stopsOnly) {
+    if (showsOutOfMemory(m_scenario, m_annotator->context())) { // nothing moves
+        if (m_rounds.empty())
+            m_moments.assign(m_style.stopsOnly ? 1 : std::size_t(m_style.framesPerSecond),
+                {0, slice.round.begin, {}});
+    } else if (m_style.stopsOnly) {
         for (const Time stop : stopsOf(slice)) {
             m_moments.push_back({m_rounds.size(), stop, {}});
             if (hasPayloadInTransit(slice, stop))

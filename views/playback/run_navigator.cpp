@@ -200,6 +200,11 @@ Step RunNavigator::stepToPlay(Step newest) const {
     const ArchitectureSettings& architecture = m_store.scenario().architecture;
     if (m_store.end() && m_store.end()->outcome == Outcome::Failed)
         return newest;
+    // At the end of a run, asynchronous workers finish one after the other.
+    if (updatesOnArrival(architecture.kind) && m_store.end() && m_store.phases().size() == 1) {
+        const Step step = typicalStep(m_store.scenario(), m_store.rounds()).value_or(newest);
+        return m_store.holds(step) ? step : newest;
+    }
     if (architecture.kind == ArchitectureKind::EagerMajority) {
         const Step step = recentMedianStep(m_store.rounds());
         return m_store.holds(step) && m_store.phaseOf(step) + 1 == m_store.phases().size() ? step

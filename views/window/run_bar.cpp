@@ -5,6 +5,7 @@
 #include "engine/results/run_metrics.h"
 #include "engine/scenario/architectures.h"
 #include "engine/scenario/code/script_trace.h"
+#include "engine/scenario/transformer/transformer_memory.h"
 #include "engine/scenario/workload.h"
 #include "engine/setup/workload_view.h"
 #include "engine/words/catalog_words.h"
@@ -172,6 +173,8 @@ void RunBar::showProgress(const Session& session) {
         m_left->setText(tr("%1 per step")
                             .arg(durationText(scriptStepSeconds(
                                 rounds.front().end, rounds.back().end, rounds.size()))));
+    else if (session.state() == SessionState::Idle && finished && memoryExcess(session.scenario()))
+        m_left->setText(tr("simulated as if it fitted"));
     else if (session.state() == SessionState::Idle)
         m_left->setText(finished
                 ? tr("finished in %1").arg(durationText(store.end()->cluster.seconds()))

@@ -37,9 +37,10 @@ void LeftOvers::tell(StageFrame& frame) const {
         const Norms now = next == all.begin() ? Norms{} : *std::prev(next);
         const double scale = m_largest > 0 ? 1.0 / m_largest : 0;
         node.leftOver = {now.gradient * scale, now.rest * scale, m_lost};
-        if (node.state == NodeState::Compute && now.gradient > 0)
-            node.note = (m_lost ? StageText::tr("dropped %1×") : StageText::tr("residual %1×"))
-                            .arg(QLocale().toString(double(now.rest / now.gradient), 'f', 1));
+        if (node.rank == 0 && now.gradient > 0 && frame.centre.first.isEmpty())
+            frame.centre = {(m_lost ? StageText::tr("dropped %1×") : StageText::tr("residual %1×"))
+                                .arg(QLocale().toString(double(now.rest / now.gradient), 'f', 1)),
+                StageText::tr("W0's gradient norm")};
     }
 }
 

@@ -42,10 +42,10 @@ bool showsMemory(const Scenario& run, const SceneContext& context) {
     const std::optional<Scenario>& baseline = context.baseline;
     if (!baseline || !hasMemoryEstimate(*baseline) || memoryExcess(*baseline))
         return true;
-    // A pipeline with other stages than its baseline differs in far more than its ZeRO stage.
-    const int stages = gridOf(setup).stages, otherStages = gridOf(*baseline).stages;
-    return zeroStageOf(setup) != zeroStageOf(*baseline)
-        && (stages == otherStages || (stages == 1 && !context.isSideBySide));
+    // Another pipeline or tensor split changes the messages far more than the ZeRO stage does.
+    const ParallelGrid own = gridOf(setup), other = gridOf(*baseline);
+    return zeroStageOf(setup) != zeroStageOf(*baseline) && own.stages == other.stages
+        && own.tensorRanks == other.tensorRanks;
 }
 
 } // namespace ringside

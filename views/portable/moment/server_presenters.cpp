@@ -201,6 +201,8 @@ protected:
             return ServerPresenter::describeWait(node, traffic, slice, index, t);
         node.detail = traffic.missing.empty() ? StageText::tr("for the slowest")
                                               : StageText::tr("for weights");
+        if (traffic.missing.empty())
+            node.note = StageText::tr("at bound");
     }
 };
 

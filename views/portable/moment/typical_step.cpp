@@ -23,12 +23,13 @@ std::size_t startUpRounds(ArchitectureKind kind) {
 
 std::optional<Step> typicalStep(const Scenario& scenario, std::span<const RoundRow> rounds) {
     const ArchitectureSettings& architecture = scenario.architecture;
-    rounds = rounds.subspan(std::min(rounds.size(), startUpRounds(architecture.kind)));
+    const Step period = localStepCount(architecture);
+    const std::size_t skipped = std::max(startUpRounds(architecture.kind), std::size_t(period - 1));
+    rounds = rounds.subspan(std::min(rounds.size(), skipped));
     if (isEager(architecture.kind)) // its rounds differ, such as with a straggler as the initiator
         return rounds.size() < roundsForMedian
             ? std::nullopt
             : std::optional(recentMedianStep(rounds.first(roundsForMedian)));
-    const Step period = localStepCount(architecture);
     const auto exchange = std::ranges::find_if(
         rounds, [period](const RoundRow& round) { return (round.step + 1) % period == 0; });
     return exchange == rounds.end() ? std::nullopt : std::optional(exchange->step);

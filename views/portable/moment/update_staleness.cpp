@@ -41,8 +41,8 @@ void UpdateStaleness::describeBound(StageFrame& frame) const {
         return;
     }
     const int bound = int(*m_bound);
-    frame.centre = {StageText::tr("Staleness bound %1").arg(bound),
-        StageText::tr("steps ahead of the slowest")};
+    frame.centre
+        = {StageText::tr("Staleness bound %1").arg(bound), StageText::tr("limits a worker's lead")};
     frame.sentence = StageText::tr("at most %n step(s) ahead of the slowest", nullptr, bound);
 }
 
@@ -59,6 +59,7 @@ void UpdateStaleness::annotate(StageFrame& frame, const RoundSlice& slice) const
         if (const auto next = std::ranges::lower_bound(own, std::size_t(versionAt(frame.at)));
             next != own.begin())
             node.buffer = StageText::tr("staleness %1").arg(m_updates[next[-1]].age);
+        node.parts.clear(); // they would look like progress
         const StateEvent* state = stateAt(slice.states[std::size_t(node.rank)], frame.at);
         if (const UpdateEvent* update
             = state && state->state == NodeState::Compute ? find(node.rank, state->step) : nullptr)

@@ -97,7 +97,9 @@ public:
         if (isTall)
             scene.text({room.topLeft(), QSizeF(room.width(), m_line)},
                 {SceneText::tr("What each GPU holds")}, {Ink::Text, -1, true});
-        m_names = isTall && room.width() > 26 * scene.textSize ? 6.2 * scene.textSize : 0;
+        m_names = isTall && room.width() > 26 * scene.textSize
+            ? estimatedWidth(memoryParts({}).back().name, scene.textSize) + 2
+            : 0;
         m_plot = room.adjusted(m_names, (isTall ? 2.1 : 1) * m_line, -4.4 * scene.textSize,
             -m_captionLines * m_line - 4);
     }
@@ -166,15 +168,14 @@ private:
 
     /// Beside the first column, for those of its parts that are high enough.
     void drawPartNames() const {
-        double below = 0, free = m_plot.bottom() + m_line / 2;
+        double below = 0;
         for (const MemoryPart& part : memoryParts(m_sides.front().gpus.front())) {
-            const double bottom = std::min(free, yOf(below + part.bytes / 2) + m_line / 2);
-            if (bottom - m_line / 2 >= yOf(below + part.bytes) && part.bytes > 0) {
-                free = bottom - m_line;
-                m_scene.text(
-                    {m_plot.left() - m_names, free, m_names, m_line}, {part.name}, {Ink::Text, 1});
-            }
+            const double bottom = yOf(below), top = yOf(below + part.bytes);
             below += part.bytes;
+            if (bottom - top >= 0.85 * m_line)
+                m_scene.text(
+                    {m_plot.left() - m_names, (top + bottom - m_line) / 2, m_names, m_line},
+                    {part.name}, {Ink::Text, 1});
         }
     }
 
@@ -222,14 +223,10 @@ void drawMemoryScene(StageScene& scene, const SceneInput& input) {
     for (const MemoryPart& part : memoryParts({}))
         if (isTransformer || part.ink != Ink::Computing)
             scene.key.push_back(swatchEntry(part.ink, part.name));
-    const bool hasStages = gridOf(input.scenario).stages > 1;
-    scene.captions = !isTransformer
-        ? QStringList{SceneText::tr("With Adam in mixed precision, and without activations.")}
-        : hasStages
-        ? QStringList{SceneText::tr("Peak memory with fused kernels; a column for each stage."),
-            SceneText::tr("A column for each stage.")}
-        : QStringList{SceneText::tr("Peak memory with fused kernels; all GPUs hold as much."),
-            SceneText::tr("Peak memory with fused kernels.")};
+    scene.captions = isTransformer
+        ? QStringList{SceneText::tr("Peak memory with fused kernels. A column is one GPU."),
+            SceneText::tr("Peak memory with fused kernels.")}
+        : QStringList{SceneText::tr("With Adam in mixed precision, and without activations.")};
 }
 
 } // namespace ringside

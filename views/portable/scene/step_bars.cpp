@@ -8,6 +8,7 @@
 #include "engine/scenario/architectures.h"
 #include "engine/scenario/cluster/random_timing.h"
 #include "engine/scenario/equivalence.h"
+#include "engine/scenario/partition/parallel_grid.h"
 #include "engine/scenario/workload.h"
 #include "engine/words/catalog_words.h"
 
@@ -41,7 +42,10 @@ std::int64_t workPerStep(const Scenario& scenario) {
 /// Local SGD has the hops of a ring, once in each period.
 int hopsOfSteps(ModelInput input, Step steps) {
     ArchitectureSettings& settings = input.scenario.architecture;
-    if (splitsModel(settings.kind) || settings.overlap != Overlap::None)
+    const ParallelGrid grid = gridOf(input.scenario);
+    const bool isOneGroup
+        = grid.tensorRanks == grid.workers() && !supports(input.scenario, Capability::GpuCosts);
+    if ((splitsModel(settings.kind) && !isOneGroup) || settings.overlap != Overlap::None)
         return 0;
     const Step exchanges = steps / localStepCount(settings);
     if (localStepCount(settings) > 1)

@@ -4,6 +4,7 @@
 #include "engine/scenario/architectures.h"
 #include "engine/scenario/cluster/stragglers.h"
 #include "engine/scenario/cluster/topology.h"
+#include "engine/scenario/workload.h"
 #include "engine/words/node_names.h"
 #include "engine/words/number_text.h"
 #include "views/portable/moment/round_slice.h"
@@ -51,11 +52,11 @@ QStringList barNotes(const StepBar& bar) {
         return {StepBarsText::tr("%1 sends nothing").arg(worker), worker};
     const QString sent
         = StepBarsText::tr("%1 sends %2").arg(worker, bytesText(pattern.bytes * bar.steps));
-    if (bar.hops == 0 && scenario.cluster.gpusPerNode
-        && pattern.bytesToOtherRacks > 0) { // a node's own links hardly count
-        const QString far = StepBarsText::tr("%1 to other nodes")
-                                .arg(bytesText(pattern.bytesToOtherRacks * bar.steps));
-        return {StepBarsText::tr("%1 sends %2").arg(worker, far), far, worker};
+    // Beside the link between nodes, those within a node hardly count.
+    if (supports(scenario, Capability::GpuCosts) && pattern.bytesLeavingRack > 0) {
+        const QString bytes = bytesText(pattern.bytesLeavingRack * bar.steps);
+        return {StepBarsText::tr("%1 leave a node, over the slower link").arg(bytes),
+            StepBarsText::tr("%1 leave a node").arg(bytes), worker};
     }
     if (bar.hops == 0)
         return {sent, worker};
@@ -63,12 +64,20 @@ QStringList barNotes(const StepBar& bar) {
                                         : StepBarsText::tr("%1 hops").arg(countText(bar.hops));
     QStringList notes{QStringLiteral("%1; %2").arg(count, sent), count};
     const double latency = scenario.cluster.latencyS;
+    const bool isLatencyBound
+        = rackCount(scenario.cluster) == 1 && bar.hops * latency > 0.08 * bar.seconds;
     // Without a queue, the weights would return in the time that the gradient took.
     if (hasServers(scenario.architecture.kind) && slowerWorkers(scenario).empty()
         && (pattern.waiting - 1.5 * pattern.sending) * bar.seconds > bar.hops * latency) {
-        const QString queue = StepBarsText::tr("%1, and the server's queue").arg(count);
-        notes = QStringList{QStringLiteral("%1; %2").arg(queue, sent), queue} + notes;
-    } else if (rackCount(scenario.cluster) == 1 && bar.hops * latency > 0.15 * bar.seconds) {
+        const QString carried = StepBarsText::tr("%1 queue at a server")
+                                    .arg(bytesText(pattern.bytes * bar.steps
+                                        * scenario.cluster.workers / serverCount(scenario)));
+        const QString hops = isLatencyBound
+            ? StepBarsText::tr("%1 of %2").arg(count, durationText(latency))
+            : count;
+        notes = QStringList{
+            QStringLiteral("%1; %2").arg(hops, carried), isLatencyBound ? hops : carried};
+    } else if (isLatencyBound) {
         notes = QStringList{StepBarsText::tr("%1 with %2 of latency each; %3")
                                 .arg(count, durationText(latency), sent),
                     StepBarsText::tr("%1 of %2; %3").arg(count, durationText(latency), sent)}

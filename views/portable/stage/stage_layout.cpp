@@ -221,11 +221,12 @@ bool placeRound(StageLayout& layout, const Scenario& scenario) {
             || placeOnEllipse(layout, CardStyle::Disc, 2.3, 12));
 }
 
-void placeSumScale(StageLayout& layout) {
+void placeSumScale(StageLayout& layout, const Scenario& scenario) {
     const double k = layout.frameScale;
     if (layout.topology != Topology::Ring || layout.traffic != TrafficPlace::Middle
         || layout.cards.front().style != CardStyle::Round || layout.workers <= maxCountedSum
-        || layout.middle.height() < 125 * k)
+        || layout.middle.height() < 125 * k
+        || scenario.architecture.compression != Compression::None)
         return;
     layout.sumScale = around(
         layout.middle.center() + QPointF(0, 34 * k), {0.85 * layout.middle.width(), 28 * k});
@@ -495,7 +496,7 @@ StageLayout layoutNetwork(const Scenario& scenario, const QRectF& area, double w
     if (!isRound)
         placeNodes(layout, scenario, largest);
     if (isRound && layout.trunks.empty())
-        placeSumScale(layout);
+        placeSumScale(layout, scenario);
     else if (!centreIsFree(layout))
         layout.traffic = TrafficPlace::LegendRow;
     else if (const double wider = centreWidth * layout.frameScale - layout.middle.width();
