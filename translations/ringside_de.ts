@@ -11514,6 +11514,10 @@
         <source>Peak memory with fused kernels. A column is one GPU.</source>
         <translation>Spitzenbedarf mit fusionierten Kerneln. Eine Säule ist eine GPU.</translation>
     </message>
+    <message>
+        <source>up to %1</source>
+        <translation>bis zu %1</translation>
+    </message>
 </context>
 <context>
     <name>StageText</name>

@@ -57,7 +57,6 @@ void LensPlayer::setScenario(const Scenario& scenario) {
 }
 
 void LensPlayer::setNewest(RoundSlice slice) {
-    constexpr std::size_t manyMessages = 20'000;
     if (slice.empty() || (hasSlice() && slice.round.step == m_slice->round.step))
         return;
     const auto shared = std::make_shared<RoundSlice>(std::move(slice));

@@ -21,6 +21,9 @@ enum class LensMode { Live, Follow, Replay, Freeze };
 /// How long the animation takes from one stop to the next.
 inline constexpr int glideMilliseconds = 450;
 
+/// A round with so many is prepared on another thread.
+inline constexpr std::size_t manyMessages = 20'000;
+
 /// Plays one recorded round in slow motion, again and again; never touches the run itself. A newer
 /// round takes over at the end of a loop only, so that nobody loses the thread.
 class LensPlayer : public QObject {

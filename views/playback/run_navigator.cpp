@@ -183,7 +183,8 @@ void RunNavigator::showTypicalStep() {
         return;
     m_startUp.reset();
     const RoundSlice& shown = m_player->slice();
-    if (!m_store.holds(*step) || (shown.round.step >= *step && !shown.messages.empty()))
+    if (!m_store.holds(*step) || (shown.round.step >= *step && !shown.messages.empty())
+        || shown.messages.size() >= manyMessages) // a jump would block the window
         return;
     const RoundSlice slice = m_store.slice(*step);
     m_player->leapTo(slice, slice.round.begin);

@@ -129,13 +129,17 @@ private:
 
         const bool fits = side.capacity <= 0 || side.peak <= side.capacity;
         const double top = yOf(side.peak), above = fits && top - limit < m_line + 2 ? limit : top;
-        const QString total = gibibyteText(side.peak);
+        const bool differ = side.gpus.front().total() != side.gpus.back().total();
+        const QString peak = gibibyteText(side.peak);
+        const QString total = differ && room.width() > 9 * m_scene.textSize
+            ? SceneText::tr("up to %1").arg(peak)
+            : peak;
         const QRectF label(room.left(), std::min(top, above) - m_line - 1, room.width(), m_line);
         if (above > limit) // between the walls
             m_scene.box(
                 centredOn(label.center(), {estimatedWidth(total, m_scene.textSize) + 6, m_line}),
                 Ink::Panel);
-        m_scene.text(label, {fits ? total : SceneText::tr("%1: too much").arg(total), total},
+        m_scene.text(label, {fits ? total : SceneText::tr("%1: too much").arg(peak), total},
             {fits ? Ink::Text : Ink::Straggler, 0, true});
         const QRectF caption(room.left(), room.bottom() + 4, room.width(), m_line);
         if (m_captionLines > 0)

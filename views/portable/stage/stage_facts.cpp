@@ -74,7 +74,8 @@ QString onItsWay(const MessageFrame& frame, const RoundSlice& slice, const Slice
 } // namespace
 
 static TrafficSentence splitTraffic(const Scenario& scenario) {
-    if (!hasValidSplit(scenario))
+    // Most of a transformer's bytes stay inside a node, where they cost little.
+    if (!hasValidSplit(scenario) || supports(scenario, Capability::GpuCosts))
         return {};
     const theory::Constants constants = theory::constantsOf(scenario, globalBatch(scenario), 1);
     return {StageText::tr("the busiest worker sends"),
