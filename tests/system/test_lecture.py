@@ -126,6 +126,8 @@ class Lecture(unittest.TestCase):
             self.shows(answer)
         pointer.choose("Architecture", "Ring allreduce")
         self.shows("^Out of memory: needs 175 GiB, and a GPU has 80 GiB")
+        self.until(lambda: "DDP (64 full copies) needs 175 GiB" in (self.gui.ask("describe", "Animation") or ""))
+        self.gui.do("tab", "Memory")
         self.until(lambda: re.search("DDP.*ZeRO-3", self.gui.ask("describe", "Memory per GPU") or "", re.DOTALL))
         pointer.choose("Model", "ResNet-50")
         pointer.choose("Architecture", "Ring allreduce")

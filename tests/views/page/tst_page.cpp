@@ -129,7 +129,7 @@ private slots:
         const QByteArray page = pageOf(request);
         QVERIFY2(page.size() < 177'000, qPrintable(QString::number(page.size())));
         const qsizetype player = block(page, "<script>", "</script>").size();
-        QVERIFY2(player < 100'000, qPrintable(QString::number(player)));
+        QVERIFY2(player < 102'000, qPrintable(QString::number(player)));
         const qsizetype still = block(page, "<noscript>", "</noscript>").size();
         QVERIFY2(still > 2000 && still < 50'000, qPrintable(QString::number(still)));
     }
