@@ -10,13 +10,6 @@
 
 namespace ringside {
 
-double epochsAt(const RunStore& store, Time moment) {
-    const auto& rounds = store.rounds();
-    const auto next = std::lower_bound(rounds.begin(), rounds.end(), moment,
-        [](const RoundRow& round, Time time) { return round.end < time; });
-    return store.epochIndex().epochsAfter(next - rounds.begin());
-}
-
 std::pair<double, double> positionsOf(const RunStore& store, StepRange steps, LearningClock clock) {
     const std::vector<RoundRow> rows = stepRows(store);
     const StepWindow window = stepWindow(rows, steps);

@@ -13,6 +13,7 @@
 #include "views/charts/live_epoch.h"
 #include "views/charts/run_tally.h"
 #include "views/figure/figure.h"
+#include "views/portable/figure/epoch_progress.h"
 
 #include <optional>
 #include <span>
@@ -157,9 +158,6 @@ Figure driftFigure(const RunStore& store, const RunTotals* totals);
 
 /// The applied gradients of eager-SGD or an asynchronous server by their staleness.
 Figure stalenessFigure(const RunStore& store, const RunTotals* totals);
-
-/// Epochs that the rounds before a moment make.
-double epochsAt(const RunStore& store, Time moment);
 
 /// Where these steps begin and end on the x axis. Throws ScenarioError if the run lacks them.
 std::pair<double, double> positionsOf(const RunStore& store, StepRange steps, LearningClock clock);

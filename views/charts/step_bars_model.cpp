@@ -12,8 +12,6 @@
 
 namespace ringside {
 
-namespace {
-
 StepBarInput affordableBarInput(const ModelInput& input) {
     constexpr double maxTransfersPerStep = 6e4;
     if (transfersPerStep(input.scenario) <= maxTransfersPerStep)
@@ -21,7 +19,9 @@ StepBarInput affordableBarInput(const ModelInput& input) {
     return {input, shortSimulation(input.scenario).scenario};
 }
 
-} // namespace
+bool prefersWorkerRows(const Scenario& scenario) {
+    return isEager(scenario.architecture.kind) || !slowerWorkers(scenario).empty();
+}
 
 StepBarsModel::StepBarsModel(const RunResults& results)
     : m_results(results) {
@@ -31,9 +31,7 @@ StepBarsModel::StepBarsModel(const RunResults& results)
 }
 
 bool StepBarsModel::isPreferred() const {
-    return m_sides && std::ranges::none_of(*m_sides, [](const ModelInput& side) {
-        return isEager(side.scenario.architecture.kind) || !slowerWorkers(side.scenario).empty();
-    });
+    return m_sides && std::ranges::none_of(*m_sides, prefersWorkerRows, &ModelInput::scenario);
 }
 
 std::optional<StepBarsModel::Sides> StepBarsModel::sidesOfHeadline() const {

@@ -12,6 +12,11 @@ namespace ringside {
 
 class RunResults;
 
+/// The cluster itself, or a smaller one if that is too large.
+StepBarInput affordableBarInput(const ModelInput&);
+/// The rows of workers say more about eager-SGD and about stragglers.
+bool prefersWorkerRows(const Scenario&);
+
 /// The bars of the headline's pair, which are simulated in the background.
 class StepBarsModel : public QObject {
     Q_OBJECT
@@ -21,7 +26,6 @@ public:
 
     /// Whether the headline has a factor of simulated times, or is about to get one.
     bool isAvailable() const { return m_sides.has_value(); }
-    /// The rows of workers say more about eager-SGD and about stragglers.
     bool isPreferred() const;
     /// Null while they are not known.
     const StepBars* bars() const { return m_hasHeadline && m_bars ? &*m_bars : nullptr; }

@@ -2,15 +2,9 @@
 #pragma once
 
 #include "views/charts/step_bars_model.h"
-#include "views/charts/worker_waits.h"
-#include "views/portable/moment/contribution_rows.h"
-#include "views/portable/theme/theme.h"
+#include "views/charts/worker_rows.h"
 
 #include <QFrame>
-
-#include <optional>
-#include <utility>
-#include <vector>
 
 class QToolButton;
 
@@ -24,9 +18,6 @@ class RunNavigator;
 class WorkerPanel : public QFrame {
     Q_OBJECT
 public:
-    /// With the staleness of a stale contribution.
-    using RoundMark = std::pair<Contribution, int>;
-
     /// Both outlive it.
     WorkerPanel(const RunResults& results, const RunNavigator* navigator);
 
@@ -35,12 +26,9 @@ public:
     void setHeightLimit(int pixels);
     const WorkerWaits::Values& waits() const { return m_waits.values(); }
     const ContributionRows& contributions() const { return m_contributions; }
-    /// All workers if they fit; otherwise those that differ most, and then the median.
-    std::vector<WorkerWait> rows() const;
     /// The round of the last column; negative if there are no marks.
     Step lastRound() const;
-    /// noRank gives the median. A dead worker has none.
-    std::optional<RoundMark> mark(Rank worker, Step round) const;
+    WorkerRows workerRows() const;
 
     bool showsBars() const { return m_bars.isAvailable() && m_bars.isPreferred() != m_isSwitched; }
     /// False if it would show only waits that are practically zero.
@@ -63,22 +51,11 @@ protected:
     void resizeEvent(QResizeEvent* event) override;
 
 private:
-    struct Columns;
-
     void refresh();
     void placeSwitch();
     double barTextSize() const;
     void paintBars(QPainter& painter) const;
-    void paintRows(QPainter& painter) const;
-    int rowCount() const;
     QString description() const;
-    /// From the longest wording to the shortest.
-    QStringList waitHeadings() const;
-    QString waitText(double seconds) const;
-    Columns columns(const std::vector<WorkerWait>& shown) const;
-    void paintHeadings(QPainter& painter, const Columns& at) const;
-    void paintRow(QPainter& painter, const Columns& at, const WorkerWait& row) const;
-    void paintKey(QPainter& painter, const Columns& at) const;
 
     const RunResults& m_results;
     const RunNavigator* m_navigator;

@@ -15,8 +15,6 @@
 
 namespace ringside {
 
-namespace {
-
 std::vector<double> waitsPerSample(
     const ModelInput& input, const std::function<bool()>& keepGoing) {
     RunResult result = simulate(withAffordableLength(input.scenario, input.samples),
@@ -32,17 +30,21 @@ std::vector<double> waitsPerSample(
     return waits;
 }
 
-/// A measured time is never compared with a simulated one, and a fault has another baseline.
-std::optional<ModelInput> comparableBaseline(const TriedLog& tried, const Phase& phase) {
-    const std::optional<Baseline>& baseline = tried.shownSetup()->baseline;
-    if (!baseline || tried.illustrated() || phase.isDisrupted() || !simulationInput(phase.scenario)
-        || baseline->scenario.cluster.workers != phase.scenario.cluster.workers
-        || !isQuickToSimulate(baseline->scenario))
+std::optional<ModelInput> waitsBaselineInput(const Phase& phase, const Scenario& baseline) {
+    if (phase.isDisrupted() || !simulationInput(phase.scenario)
+        || baseline.cluster.workers != phase.scenario.cluster.workers
+        || !isQuickToSimulate(baseline))
         return std::nullopt;
-    return simulationInput(baseline->scenario);
+    return simulationInput(baseline);
 }
 
-} // namespace
+std::vector<double> WorkerWaits::Values::shares() const {
+    std::vector<double> all;
+    for (const WorkerWait& worker : workers)
+        if (elapsed > 0)
+            all.push_back(worker.seconds / elapsed);
+    return all;
+}
 
 WorkerWaits::WorkerWaits(const RunResults& results)
     : m_results(results) {
@@ -55,51 +57,62 @@ WorkerWaits::WorkerWaits(const RunResults& results)
 void WorkerWaits::refresh() {
     const Session& session = m_results.session();
     const bool hasRun = m_results.showsRun() && !session.store().empty();
-    const int workers = (hasRun ? session.store().scenario() : session.scenario()).cluster.workers;
-    m_values = {};
-    for (Rank rank = 0; rank < workers; ++rank)
-        m_values.workers.push_back({rank, shortName(rank, workers)});
-    if (hasRun)
-        readRun();
+    const RunStore& store = session.store();
+    if (!hasRun || !m_results.totals()) {
+        m_values = unknownWaits((hasRun ? store.scenario() : session.scenario()).cluster.workers);
+        return emit changed();
+    }
+    const std::size_t phase = store.phaseOf(m_results.step());
+    const std::optional<Baseline>& baseline = m_results.tried().shownSetup()->baseline;
+    simulateBaseline(baseline && !m_results.tried().illustrated()
+            ? waitsBaselineInput(store.phases()[phase], baseline->scenario)
+            : std::nullopt);
+    m_values = ofPhase(
+        store, *m_results.totals(), phase, baseline ? baseline->name : QString(), m_baselineWaits);
     emit changed();
 }
 
-void WorkerWaits::readRun() {
-    const RunStore& store = m_results.session().store();
-    const std::size_t index = store.phaseOf(m_results.step());
+WorkerWaits::Values WorkerWaits::unknownWaits(int workers) {
+    Values values;
+    for (Rank rank = 0; rank < workers; ++rank)
+        values.workers.push_back({rank, shortName(rank, workers)});
+    return values;
+}
+
+WorkerWaits::Values WorkerWaits::ofPhase(const RunStore& store, const RunTotals& totals,
+    std::size_t index, const QString& baseline, const std::vector<double>& baselineWaits) {
+    Values values = unknownWaits(store.scenario().cluster.workers);
     const Phase& phase = store.phases()[index];
-    const FigureBars bars = withoutCauses(m_results.waiting()).bars;
-    if (bars.rows.size() < std::ssize(m_values.workers))
-        return;
-    simulateBaseline(comparableBaseline(m_results.tried(), phase));
-    const std::vector<PhaseSummary>& phases = m_results.totals()->phases;
+    const FigureBars bars = withoutCauses(waitingFigure(store, &totals, index)).bars;
+    if (bars.rows.size() < std::ssize(values.workers))
+        return values;
+    const std::vector<PhaseSummary>& phases = totals.phases;
     const double steps = index < phases.size() ? phases[index].steps : 0;
     const auto samples = static_cast<double>(
         samplesOfGradients(phase.scenario, std::llround(steps * phase.scenario.cluster.workers)));
-    const std::optional<Baseline>& baseline = m_results.tried().shownSetup()->baseline;
-    if (baseline && m_baselineWaits.size() == m_values.workers.size())
-        m_values.baseline = baseline->name;
-    m_values.elapsed = bars.whole;
-    m_values.followsChange = index > 0;
-    m_values.fullBar = bars.whole / 2; // so that short waits look short
-    for (WorkerWait& worker : m_values.workers) {
+    if (baselineWaits.size() == values.workers.size())
+        values.baseline = baseline;
+    values.elapsed = bars.whole;
+    values.followsChange = index > 0;
+    values.fullBar = bars.whole / 2; // so that short waits look short
+    for (WorkerWait& worker : values.workers) {
         worker.seconds = bars.parts.back().values[worker.rank];
         worker.isStraggler = bars.stragglers.contains(static_cast<double>(worker.rank));
-        if (!m_values.baseline.isEmpty())
-            worker.baselineSeconds
-                = samples * m_baselineWaits[static_cast<std::size_t>(worker.rank)];
+        if (!values.baseline.isEmpty())
+            worker.baselineSeconds = samples * baselineWaits[static_cast<std::size_t>(worker.rank)];
         for (const Disruption& fault : phase.disruptions)
             if (fault.node == worker.rank && fault.kind == Disruption::Kind::Frozen)
                 worker.fault = tr("frozen");
             else if (fault.node == worker.rank && fault.kind == Disruption::Kind::Dead)
                 worker.fault = tr("dead");
-        m_values.fullBar = std::max({m_values.fullBar, worker.seconds, worker.baselineSeconds});
+        values.fullBar = std::max({values.fullBar, worker.seconds, worker.baselineSeconds});
     }
     // The end of a live phase is unknown, so its bars approach the full width without reaching it.
     // They do not jump when a long phase ends.
     constexpr double stepsAtHalfWidth = 50;
     if ((!store.end() || steps >= stepsAtHalfWidth) && !phase.isDisrupted() && steps > 0)
-        m_values.fullBar *= 1 + stepsAtHalfWidth / steps;
+        values.fullBar *= 1 + stepsAtHalfWidth / steps;
+    return values;
 }
 
 void WorkerWaits::simulateBaseline(const std::optional<ModelInput>& input) {

@@ -7,12 +7,16 @@
 #include <QObject>
 #include <QString>
 
+#include <functional>
 #include <optional>
 #include <vector>
 
 namespace ringside {
 
 class RunResults;
+class RunStore;
+struct Phase;
+struct RunTotals;
 
 struct WorkerWait {
     Rank rank = noRank; ///< noRank for the median
@@ -22,6 +26,12 @@ struct WorkerWait {
     bool isStraggler = false;
     QString fault = {}; ///< "frozen" or "dead"
 };
+
+/// None if the baseline's waits are not comparable: a measured time is never compared with a
+/// simulated one, and a fault has another baseline.
+std::optional<ModelInput> waitsBaselineInput(const Phase&, const Scenario& baseline);
+/// By rank, in seconds per sample. It simulates, and so blocks.
+std::vector<double> waitsPerSample(const ModelInput&, const std::function<bool()>& keepGoing);
 
 /// How long each worker has waited in the displayed phase, and how long it would wait in the
 /// baseline. The baseline is simulated in the background.
@@ -34,7 +44,14 @@ public:
         double fullBar = 1; ///< seconds
         bool followsChange = false;
         QString baseline; ///< its name; empty if its waits are unknown or not comparable
+
+        /// Each worker's waiting as a share of the time; empty while that is unknown.
+        std::vector<double> shares() const;
     };
+
+    /// `baselineWaits` are those of waitsPerSample(), or empty.
+    static Values ofPhase(const RunStore&, const RunTotals&, std::size_t phase,
+        const QString& baseline, const std::vector<double>& baselineWaits);
 
     /// The results outlive it.
     explicit WorkerWaits(const RunResults& results);
@@ -45,7 +62,7 @@ signals:
 
 private:
     void refresh();
-    void readRun();
+    static Values unknownWaits(int workers);
     void simulateBaseline(const std::optional<ModelInput>& input);
 
     const RunResults& m_results;

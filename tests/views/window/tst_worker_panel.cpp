@@ -74,8 +74,8 @@ private slots:
                 gradients += result.accounts[rank].gradients;
             return static_cast<double>(gradients * result.scenario.training.batch);
         };
-        QCOMPARE(m_panel->rows().size(), 8U);
-        for (const WorkerWait& row : m_panel->rows()) {
+        QCOMPARE(m_panel->workerRows().rows().size(), 8U);
+        for (const WorkerWait& row : m_panel->workerRows().rows()) {
             const auto rank = static_cast<std::size_t>(row.rank);
             QCOMPARE(row.seconds, m_result.accounts[rank].wait.seconds());
             QCOMPARE(row.baselineSeconds,
@@ -104,11 +104,11 @@ private slots:
             std::map<QString, int> counts;
             for (const ContributionEvent& event : rounds[round]) {
                 const bool isFresh = std::ranges::count(event.ages, 0) > 0;
-                WorkerPanel::RoundMark expected(
+                WorkerRows::RoundMark expected(
                     isFresh ? Contribution::Fresh : Contribution::Skipped, 0);
                 if (!isFresh && !event.ages.empty())
                     expected = {Contribution::Stale, std::ranges::max(event.ages)};
-                QVERIFY(m_panel->mark(event.worker, round) == expected);
+                QVERIFY(m_panel->workerRows().mark(event.worker, round) == expected);
                 QVERIFY(frame.nodes[static_cast<std::size_t>(event.worker)].contribution
                     == expected.first);
                 ++counts[isFresh ? "%1 fresh" : event.ages.empty() ? "%1 skipped" : "%1 stale"];
@@ -137,7 +137,7 @@ private slots:
 
     void manyWorkersShowTheStragglerAndTheMedian() {
         open({"cluster.workers=20", straggler});
-        const std::vector<WorkerWait> rows = m_panel->rows();
+        const std::vector<WorkerWait> rows = m_panel->workerRows().rows();
         QCOMPARE(rows.size(), 6U);
         QCOMPARE(std::ranges::count(rows, 7, &WorkerWait::rank), 1);
         QCOMPARE(rows.back().name, "median of 20");

@@ -1,0 +1,22 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "views/portable/theme/theme.h"
+
+#include <QFont>
+#include <QRectF>
+
+namespace ringside {
+
+/// In font sizes. The panel's heading and its key each take one text line.
+inline constexpr double workerTextLine = 1.7, workerMargin = 0.7;
+
+/// Where and how the panel of bars or workers is painted.
+struct PanelPlace {
+    QRectF area; ///< the most that it may take
+    QFont font;
+    Theme theme;
+    double corner = 0; ///< the width at the right of the heading that stays free
+};
+
+} // namespace ringside

@@ -1,0 +1,310 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "views/charts/worker_rows.h"
+
+#include "engine/words/number_text.h"
+#include "views/portable/moment/stage_words.h"
+#include "views/portable/moment/typical_step.h"
+#include "views/theme/fill_painter.h"
+#include "views/theme/straggler_mark.h"
+#include "views/theme/symbol_painter.h"
+
+#include <QFontInfo>
+#include <QFontMetricsF>
+#include <QLocale>
+#include <QPainter>
+
+#include <algorithm>
+#include <cmath>
+#include <functional>
+#include <tuple>
+
+namespace ringside {
+
+namespace {
+
+constexpr int minWorkerRows = 3, summaryWorkerRows = 6, maxWorkerRows = 16;
+/// In font sizes.
+constexpr double workerRowPitch = 1.25, roundMarkSize = 1.2;
+
+/// Draws the first text that fits, and returns its width. Draws nothing if none fits.
+double drawFirstFitting(QPainter& painter, const QRectF& area, const QStringList& texts,
+    Qt::Alignment alignment = Qt::AlignLeft) {
+    for (const QString& text : texts)
+        if (const double width = QFontMetricsF(painter.font()).horizontalAdvance(text);
+            width <= area.width()) {
+            painter.drawText(
+                area, static_cast<int>(alignment | Qt::AlignVCenter) | Qt::TextDontClip, text);
+            return width;
+        }
+    return 0;
+}
+
+void paintBaselineOutline(QPainter& painter, const QRectF& bar, const Theme& theme) {
+    painter.setBrush(Qt::NoBrush);
+    painter.setPen(
+        QPen(theme.legible(theme.waiting, 3), std::max(1.0, bar.height() / 14), Qt::DashLine));
+    painter.drawRect(QRectF(bar.toRect()).adjusted(0.5, 0.5, -0.5, -0.5));
+}
+
+double medianWait(std::vector<WorkerWait> workers, double WorkerWait::*value) {
+    std::ranges::sort(workers, {}, value);
+    return (workers[workers.size() / 2].*value + workers[(workers.size() - 1) / 2].*value) / 2;
+}
+
+} // namespace
+
+/// The parts of a row whose centre is at y = 0.
+struct WorkerRows::Columns {
+    double em = 0;
+    int rounds = 0;
+    int current = 0; ///< the column of m_lastRound; the last one, except early in a run
+    QRectF row, marks, bar;
+};
+
+WorkerRows::WorkerRows(const WorkerWaits::Values& waits, const ContributionRows& contributions,
+    Step lastRound, bool isReplay, const PanelPlace& place)
+    : m_waits(waits)
+    , m_contributions(contributions)
+    , m_lastRound(lastRound)
+    , m_isReplay(isReplay)
+    , m_place(place)
+    , m_em(QFontInfo(place.font).pixelSize()) { }
+
+int WorkerRows::rowCount() const {
+    const double available = m_place.area.height() / m_em - 2 * workerTextLine;
+    const int fitting
+        = std::clamp(static_cast<int>(available / workerRowPitch), minWorkerRows, maxWorkerRows);
+    const auto workers = static_cast<int>(m_waits.workers.size());
+    return workers <= fitting ? workers : std::min(fitting, summaryWorkerRows);
+}
+
+double WorkerRows::height() const {
+    return (rowCount() * workerRowPitch + 2 * workerTextLine + 0.4) * m_em;
+}
+
+std::vector<WorkerWait> WorkerRows::rows() const {
+    std::vector<WorkerWait> shown = m_waits.workers;
+    if (std::ssize(shown) == rowCount())
+        return shown;
+    const WorkerWait median{noRank,
+        m_lastRound < 0 ? tr("median of %1").arg(shown.size()) : tr("median"),
+        medianWait(shown, &WorkerWait::seconds), medianWait(shown, &WorkerWait::baselineSeconds)};
+    const Step round = m_lastRound;
+    const std::optional<RoundMark> usual = mark(noRank, round);
+    const double resolution = std::max(m_waits.elapsed / 20, 1e-12); // or rows would keep changing
+    std::ranges::stable_sort(shown, std::greater(), [&](const WorkerWait& worker) {
+        return std::tuple(!worker.fault.isEmpty(), worker.isStraggler,
+            std::round(std::abs(worker.seconds - median.seconds) / resolution),
+            mark(worker.rank, round) != usual);
+    });
+    shown.resize(static_cast<std::size_t>(rowCount() - 1));
+    std::ranges::sort(shown, {}, &WorkerWait::rank);
+    shown.push_back(median);
+    return shown;
+}
+
+std::optional<WorkerRows::RoundMark> WorkerRows::mark(Rank worker, Step round) const {
+    if (round < 0 || m_contributions.isDead(worker, round))
+        return std::nullopt;
+    if (round >= m_contributions.rounds())
+        return RoundMark(Contribution::Pending, 0);
+    const auto markOf = [this, round](Rank rank) {
+        const ContributionCell& cell = m_contributions.cell(rank, round);
+        return RoundMark(cell.symbol(), cell.symbol() == Contribution::Stale ? cell.age : 0);
+    };
+    if (worker != noRank)
+        return markOf(worker);
+    std::vector<RoundMark> marks;
+    for (Rank rank = 0; rank < m_contributions.workers(); ++rank)
+        if (!m_contributions.isDead(rank, round))
+            marks.push_back(markOf(rank));
+    std::ranges::sort(marks);
+    return marks.empty() ? std::nullopt : std::optional(marks[marks.size() / 2]);
+}
+
+/// After the first second, all times have the same unit and precision, so that they can be compared
+/// at a glance.
+QString WorkerRows::waitText(double seconds) const {
+    const double elapsed = m_waits.elapsed;
+    if (elapsed < 1)
+        return durationText(seconds);
+    return QLocale().toString(seconds, 'f',
+               elapsed < 10         ? 2
+                   : elapsed < 1000 ? 1
+                                    : 0)
+        + QStringLiteral(" s");
+}
+
+QStringList WorkerRows::waitHeadings() const {
+    if (m_waits.elapsed <= 0)
+        return {tr("Waiting per worker"), tr("Waited")};
+    const QString elapsed = waitText(m_waits.elapsed);
+    if (m_waits.followsChange)
+        return {tr("Waited in %1 after the change").arg(elapsed), tr("Waited after the change"),
+            tr("Waited")};
+    return {
+        tr("Waited in %1 of training").arg(elapsed), tr("Waited in %1").arg(elapsed), tr("Waited")};
+}
+
+QString WorkerRows::description() const {
+    QStringList lines{waitHeadings().front()};
+    for (const WorkerWait& row : rows()) {
+        QString line = QStringLiteral("%1: %2").arg(
+            row.isStraggler ? tr("%1 (straggler)").arg(row.name) : row.name,
+            row.fault.isEmpty() ? waitText(row.seconds) : row.fault);
+        if (!m_waits.baseline.isEmpty())
+            line += QStringLiteral(" (%1)").arg(
+                tr("%1, simulated: %2").arg(m_waits.baseline, waitText(row.baselineSeconds)));
+        if (const auto last = mark(row.rank, m_lastRound);
+            last && last->first != Contribution::Pending)
+            line += QStringLiteral("; %1: %2")
+                        .arg(roundText(m_lastRound),
+                            last->second > 0 ? tr("staleness %1").arg(last->second)
+                                             : contributionWord(last->first));
+        lines << line;
+    }
+    return lines.join(u'\n');
+}
+
+WorkerRows::Columns WorkerRows::columns(const std::vector<WorkerWait>& shown) const {
+    const QFontMetricsF metrics(m_place.font);
+    const double em = m_em, pitch = workerRowPitch * em;
+    double nameWidth = 0, valueWidth = metrics.horizontalAdvance(QStringLiteral("00.0 ms"));
+    for (const WorkerWait& row : shown) {
+        nameWidth = std::max(nameWidth, metrics.horizontalAdvance(row.name));
+        valueWidth = std::max(valueWidth, metrics.horizontalAdvance(row.fault));
+    }
+    Columns at{.em = em};
+    at.row = {workerMargin * em, -pitch / 2, m_place.area.width() - 2 * workerMargin * em, pitch};
+    at.marks = at.row.adjusted(nameWidth + 0.6 * em, 0, 0, 0);
+    if (m_lastRound >= 0)
+        at.rounds
+            = std::clamp(static_cast<int>((0.5 * m_place.area.width() - at.marks.left()) / pitch),
+                1, maxMarkedRounds);
+    at.current = static_cast<int>(std::min<Step>(m_lastRound, at.rounds - 1));
+    at.marks.setWidth(at.rounds * pitch);
+    const double left = at.marks.right() + (at.rounds > 0 ? em : 0);
+    at.bar
+        = {left, -0.4 * em, std::max(0.0, at.row.right() - valueWidth - 0.3 * em - left), 0.8 * em};
+    return at;
+}
+
+void WorkerRows::paintHeadings(QPainter& painter, const Columns& at) const {
+    QFont bold = m_place.font;
+    bold.setWeight(QFont::DemiBold);
+    painter.setFont(bold);
+    painter.setPen(m_place.theme.text);
+    QRectF replay = at.row, training = at.row;
+    if (m_place.corner > 0)
+        training.setRight(m_place.area.width() - m_place.corner);
+    if (at.rounds > 0) {
+        replay.setRight(at.marks.right());
+        training.setLeft(at.bar.left());
+        const QString step = roundText(m_lastRound);
+        drawFirstFitting(painter, replay,
+            {(m_isReplay ? tr("Replay, up to %1") : tr("Up to %1")).arg(step),
+                tr("Up to %1").arg(step), step});
+    }
+    drawFirstFitting(painter, training, waitHeadings());
+    painter.setFont(m_place.font);
+}
+
+void WorkerRows::paintRow(QPainter& painter, const Columns& at, const WorkerWait& row) const {
+    if (row.isStraggler) {
+        painter.setPen(Qt::NoPen);
+        painter.setBrush(m_place.theme.soft(m_place.theme.culprit, 0.09));
+        painter.drawRoundedRect(at.row.adjusted(-0.35 * at.em, 0, 0.35 * at.em, 0), 4, 4);
+    }
+    paintRowName(painter, at.row, row.name, row.isStraggler, m_place.theme);
+    for (int column = 0; column < at.rounds; ++column) {
+        const Step round = m_lastRound - at.current + column;
+        if (const auto shown
+            = column > at.current ? RoundMark(Contribution::Pending, 0) : mark(row.rank, round))
+            paintSymbol(painter, contributionSymbol(shown->first, shown->second),
+                {at.marks.left() + (column + 0.5) * at.row.height(), 0}, roundMarkSize * at.em,
+                m_place.theme, shown->second < 10 ? at.em : 0);
+    }
+    const auto barOf = [&](double seconds) {
+        return QRectF(
+            at.bar.topLeft(), QSizeF(seconds / m_waits.fullBar * at.bar.width(), at.bar.height()));
+    };
+    painter.fillRect(
+        QRectF(at.bar.left() - 1, at.row.top(), 1, at.row.height()).toRect(), m_place.theme.track);
+    if (m_waits.elapsed <= 0)
+        return;
+    const QRectF own = barOf(row.seconds), baseline = barOf(row.baselineSeconds);
+    painter.fillRect(baseline, m_place.theme.soft(m_place.theme.waiting, 0.1));
+    if (own.width() >= 0.5)
+        FillPainter(m_place.theme.waiting, m_place.theme).paint(painter, own.toRect());
+    if (baseline.width() >= 2)
+        paintBaselineOutline(painter, baseline, m_place.theme);
+    painter.setPen(m_place.theme.text);
+    drawFirstFitting(
+        painter, at.row, {row.fault.isEmpty() ? waitText(row.seconds) : row.fault}, Qt::AlignRight);
+}
+
+void WorkerRows::paintKey(QPainter& painter, const Columns& at) const {
+    QRectF free = at.row;
+    for (const auto& [contribution, text] : {std::pair{Contribution::Fresh, tr("fresh")},
+             {Contribution::Stale, at.row.width() > 28 * at.em ? tr("rounds stale") : tr("stale")},
+             {Contribution::Skipped, tr("skipped")}}) {
+        painter.setPen(m_place.theme.secondary);
+        const double indent = 1.35 * at.em;
+        const double used
+            = at.rounds > 0 ? drawFirstFitting(painter, free.adjusted(indent, 0, 0, 0), {text}) : 0;
+        if (used <= 0)
+            break;
+        paintSymbol(painter,
+            contributionSymbol(contribution, contribution == Contribution::Stale ? 2 : 0),
+            {free.left() + roundMarkSize * at.em / 2, 0}, roundMarkSize * at.em, m_place.theme,
+            at.em);
+        free.setLeft(free.left() + indent + used + 0.6 * at.em);
+    }
+    if (m_waits.baseline.isEmpty())
+        return;
+    free.setLeft(std::max(free.left(), at.bar.left()));
+    const QString& name = m_waits.baseline;
+    const QString longest
+        = tr("up to %1")
+              .arg(waitText(std::ranges::max(m_waits.workers, {}, &WorkerWait::baselineSeconds)
+                                .baselineSeconds));
+    painter.setPen(m_place.theme.secondary);
+    if (drawFirstFitting(painter, free.adjusted(1.6 * at.em, 0, 0, 0),
+            {tr("%1, simulated for the same samples: %2").arg(name, longest),
+                tr("%1, same samples: %2").arg(name, longest), tr("%1, same samples").arg(name),
+                name, tr("baseline")})
+        > 0)
+        paintBaselineOutline(
+            painter, {free.left(), at.bar.top(), 1.25 * at.em, at.bar.height()}, m_place.theme);
+}
+
+void WorkerRows::paint(QPainter& painter) const {
+    painter.translate(m_place.area.topLeft());
+    const std::vector<WorkerWait> shown = rows();
+    const Columns at = columns(shown);
+    const double pitch = at.row.height(), line = workerTextLine * at.em, top = line + 0.2 * at.em;
+    const auto moveTo = [&painter, base = painter.transform()](double y) {
+        painter.setTransform(base);
+        painter.translate(0, std::round(y));
+    };
+    moveTo(top - line / 2);
+    paintHeadings(painter, at);
+    double bottom = top;
+    for (const WorkerWait& row : shown) {
+        moveTo(bottom + pitch / 2);
+        paintRow(painter, at, row);
+        bottom += pitch;
+    }
+    moveTo(bottom + line / 2);
+    paintKey(painter, at);
+    if (at.rounds > 0) { // the column that the animation shows
+        moveTo(top);
+        painter.setPen(m_place.theme.secondary);
+        painter.setBrush(Qt::NoBrush);
+        painter.drawRoundedRect(
+            QRectF(at.marks.left() + at.current * pitch, -1, pitch, bottom - top + 2), pitch / 2,
+            pitch / 2);
+    }
+}
+
+} // namespace ringside
