@@ -172,6 +172,13 @@
     </message>
 </context>
 <context>
+    <name>AnimatedRuns</name>
+    <message>
+        <source>The run changed within these steps, so they have no common result. Choose steps before or after the change.</source>
+        <translation>Der Lauf wurde innerhalb dieser Schritte geändert, daher haben sie kein gemeinsames Ergebnis. Wählen Sie Schritte vor oder nach der Änderung.</translation>
+    </message>
+</context>
+<context>
     <name>AnimationWriter</name>
     <message>
         <source>%1 could not be written: %2.</source>
@@ -7944,6 +7951,26 @@
     <message>
         <source>Setup and baseline</source>
         <translation>Setup und Vergleichsbasis</translation>
+    </message>
+    <message>
+        <source>Fixed global batch</source>
+        <translation>Fester globaler Batch</translation>
+    </message>
+    <message>
+        <source>batch grows with the workers</source>
+        <translation>Batch wächst mit den Workern</translation>
+    </message>
+    <message>
+        <source>fixed global batch of %1</source>
+        <translation>fester globaler Batch von %1</translation>
+    </message>
+    <message>
+        <source>Enter a value such as %1.</source>
+        <translation>Geben Sie einen Wert wie %1 ein.</translation>
+    </message>
+    <message>
+        <source>%1, typed value</source>
+        <translation>%1, eingegebener Wert</translation>
     </message>
 </context>
 <context>
@@ -22311,10 +22338,6 @@ bei %2</translation>
         <translation>Zeitleiste e&amp;inblenden</translation>
     </message>
     <message>
-        <source>Slides, one per hop (*.pdf)</source>
-        <translation>Folien, eine pro Hop (*.pdf)</translation>
-    </message>
-    <message>
         <source>Steps of the first run, %1</source>
         <translation>Schritte des ersten Laufs, %1</translation>
     </message>
@@ -22329,6 +22352,22 @@ bei %2</translation>
     <message>
         <source>Save slides</source>
         <translation>Folien speichern</translation>
+    </message>
+    <message>
+        <source>Show the &amp;result and the charts</source>
+        <translation>E&amp;rgebnis und Diagramme zeigen</translation>
+    </message>
+    <message>
+        <source>As when presenting. Slides then have one per stage of the step, instead of one per hop.</source>
+        <translation>Wie beim Präsentieren. Es gibt dann eine Folie pro Abschnitt des Schritts statt einer pro Hop.</translation>
+    </message>
+    <message>
+        <source>Slides in the PDF: %1</source>
+        <translation>Folien im PDF: %1</translation>
+    </message>
+    <message>
+        <source>Slides (*.pdf)</source>
+        <translation>Folien (*.pdf)</translation>
     </message>
 </context>
 <context>

@@ -25,7 +25,7 @@ interface CurveData {
   tried?: [string, number][]; answersQuestion?: boolean; crossings?: [number, number, string][];
 }
 interface PriceAnswer { text: string; explanation?: string; missing: string[]; isLong?: boolean; chart?: CurveData | null }
-type EditRequest = BaselineLinks & { control?: string; index?: number; value?: number; set?: string; scenario?: string; baselineEntry?: number; choices?: string; layout?: number; slow?: number };
+type EditRequest = BaselineLinks & { control?: string; index?: number; value?: number; typed?: string; set?: string; scenario?: string; baselineEntry?: number; choices?: string; layout?: number; slow?: number };
 interface Change {
   /** None if only the scenarios on screen are rearranged. */
   request?: EditRequest;

@@ -68,13 +68,16 @@ ComparedSetup editedSetup(const Json& request, QStringList& warnings) {
     const ComparedSetup before = setupOfRequest(request);
     ScenarioRequest choices = before.request;
     const Scenario shown = choices.adapted().scenario;
-    if (request.contains("control"))
+    if (request.contains("typed"))
+        choices = withTypedValue(choices, request.at("control"),
+            QString::fromStdString(request.at("typed").get<std::string>()));
+    else if (request.contains("control"))
         choices = withControl(choices, request.at("control"), request.at("index"),
             request.contains("value") ? std::optional(request.at("value").get<double>())
                                       : std::nullopt);
     if (request.contains("layout"))
-        choices = ScenarioRequest::exactly(
-            layoutScenario(scenarioOfRequest(choices), request.at("layout")));
+        choices
+            = choices.withLayout(layoutScenario(scenarioOfRequest(choices), request.at("layout")));
     if (request.contains("slow"))
         choices = choices.withEdit(shown, withNextSlowdown(shown, request.at("slow")));
     if (request.contains("set")) {
@@ -86,7 +89,8 @@ ComparedSetup editedSetup(const Json& request, QStringList& warnings) {
         return ComparedSetup(
             choices, baselineEntries(before).at(request.at("baselineEntry")).choice);
     if (request.contains("layout"))
-        return ComparedSetup(choices, {before.request, before.request});
+        return ComparedSetup(
+            choices, {before.request, before.request, false, before.choice.heldRival});
     if (request.value("control", "") != "preset")
         return choices == before.request ? before : afterChoice(before, choices);
     const std::vector<PlaygroundQuestion> questions = playgroundQuestions();

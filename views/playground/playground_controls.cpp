@@ -13,12 +13,14 @@
 #include "engine/setup/example_topics.h"
 #include "engine/setup/model_list.h"
 #include "engine/setup/scenario_field.h"
+#include "engine/setup/setup_lists.h"
 #include "engine/words/catalog_words.h"
 #include "engine/words/number_text.h"
 #include "engine/words/setting_label.h"
 #include "views/playground/playground_curve.h"
 #include "views/playground/playground_phrases.h"
 #include "views/playground/playground_scenario.h"
+#include "views/portable/whatif/what_if_request.h"
 
 #include <algorithm>
 #include <cmath>
@@ -33,11 +35,13 @@ struct Control {
     std::vector<Choice> choices;
     QString text;
     int index = -1;
-    bool slider = false;
+    std::optional<Slider> slider;
     bool hidden = false; ///< does not apply to the scenario
     std::vector<std::string> groups; ///< the heading of each choice, or none
     std::string axis; ///< the path of its setting, if What if can draw a curve along it
     std::vector<double> values; ///< of a slider's choices
+    double value = 0; ///< of a slider, also between its choices
+    std::optional<SetupList> list;
 };
 
 int nearestStop(const std::vector<double>& values, double wanted) {
@@ -102,27 +106,43 @@ Control listControl(const char* id, const QString& label, std::vector<Choice> ch
     return {id, label, std::move(choices), text, index};
 }
 
-std::vector<Choice> emulatedNetworks(const Scenario& scenario) {
-    std::vector<Choice> choices = networkChoices(scenario);
+/// One of the setup bar's lists, without the choices that need real clocks.
+Control sharedControl(const char* id, SetupList list, const QString& label, const QString& text,
+    const ScenarioRequest& request, const Scenario& scenario) {
+    std::vector<Choice> choices = listChoices(list, request, scenario);
     std::erase_if(choices, [&](const Choice& choice) {
         Scenario changed = scenario;
         choice.apply(changed);
         return !changed.cluster.emulate;
     });
-    return choices;
+    Control control = listControl(id, label, std::move(choices), text, scenario);
+    control.list = list;
+    return control;
 }
 
+WhatIfRequest whatIfOf(const ScenarioRequest& request) {
+    return {request, ComputeTimes(request.adapted().scenario, 0).meanSeconds()};
+}
+
+/// One of What if's sliders.
 Control sliderControl(const char* id, Slider axis, const Scenario& shown,
-    const std::vector<double>& values, double current, QString (*format)(double),
-    void (*set)(Scenario&, double)) {
-    Control control{
-        id, sliderLabel(axis, shown), {}, format(current), nearestStop(values, current), true};
+    const std::vector<double>& values, double current) {
+    Control control{id, sliderLabel(axis, shown), {}, sliderValueText(axis, current),
+        nearestStop(values, current), axis};
     control.axis = infoOf(axis).path;
     for (const double value : values)
-        control.choices.push_back(
-            {format(value), [set, value](Scenario& scenario) { set(scenario, value); }});
+        control.choices.push_back({sliderValueText(axis, value), {}});
     control.values = values;
+    control.value = current;
     return control;
+}
+
+Control fixedBatchControl(const ScenarioRequest& request, const Scenario& scenario) {
+    return {"fixed-batch", PlaygroundText::tr("Fixed global batch"),
+        {{PlaygroundText::tr("batch grows with the workers"), {}},
+            {PlaygroundText::tr("fixed global batch of %1").arg(countText(globalBatch(scenario))),
+                {}}},
+        {}, request.fixedGlobalBatch() > 0 ? 1 : 0};
 }
 
 /// 1, 2 and 5 times each power of ten.
@@ -144,6 +164,7 @@ Control optionControl(const char* id, std::size_t index, const Scenario& scenari
     const auto& [path, choices] = options[index];
     const ScenarioField* field = scenarioField(QString::fromStdString(path));
     Control control = listControl(id, field->labelText(), choices, {}, scenario);
+    control.list = index == 0 ? SetupList::Option : SetupList::SecondOption;
     if (axisOfPath(path))
         control.axis = path;
     return control;
@@ -168,10 +189,8 @@ Control compressionControl(const Scenario& scenario) {
 
 Control batchControl(const Scenario& scenario) {
     const std::vector<int> batches = batchChoices(scenario);
-    Control control = sliderControl(
-        "batch", Slider::Batch, scenario, {batches.begin(), batches.end()},
-        batchPerWorker(scenario), [](double size) { return countText(std::llround(size)); },
-        [](Scenario& changed, double size) { changed = withBatchPerWorker(changed, int(size)); });
+    Control control = sliderControl("batch", Slider::Batch, scenario,
+        {batches.begin(), batches.end()}, batchPerWorker(scenario));
     control.hidden = supports(scenario, Capability::GpuCosts); // its layout sets the batch
     return control;
 }
@@ -200,8 +219,8 @@ Control modelControl(const ScenarioRequest& request) {
 }
 
 Control trainingControl(const ScenarioRequest& request, const Scenario& scenario) {
-    Control control = listControl("training", PlaygroundText::tr("Training"),
-        trainingChoices(request), trainingText(scenario), scenario);
+    Control control = sharedControl("training", SetupList::Training, PlaygroundText::tr("Training"),
+        trainingText(scenario), request, scenario);
     control.hidden = !supports(scenario, Capability::Training);
     return control;
 }
@@ -213,12 +232,10 @@ Control workersControl(const ScenarioRequest& request, const Scenario& scenario)
     std::erase_if(counts, [&](double count) {
         const int workers = int(count);
         return (workers > perNode && workers % perNode != 0)
+            || request.fixedGlobalBatch() % workers != 0
             || !request.withWorkers(workers).dividesIntoReplicas();
     });
-    return sliderControl(
-        "workers", Slider::Workers, scenario, counts, scenario.cluster.workers,
-        [](double count) { return countText(std::llround(count)); },
-        [](Scenario& changed, double count) { changed.cluster.workers = int(count); });
+    return sliderControl("workers", Slider::Workers, scenario, counts, scenario.cluster.workers);
 }
 
 std::vector<Control> controlsOf(const ScenarioRequest& request) {
@@ -227,27 +244,27 @@ std::vector<Control> controlsOf(const ScenarioRequest& request) {
     return {presetControl(scenario), architectureControl(scenario),
         optionControl("option", 0, scenario), optionControl("second-option", 1, scenario),
         compressionControl(scenario), modelControl(request), trainingControl(request, scenario),
-        listControl("network", PlaygroundText::tr("Network"), emulatedNetworks(scenario),
-            networkText(scenario), scenario),
-        listControl("stragglers", settingLabel("cluster.stragglers"), stragglerChoices(scenario),
-            stragglerText(scenario), scenario),
+        sharedControl("network", SetupList::Network, PlaygroundText::tr("Network"),
+            networkText(scenario), request, scenario),
+        sharedControl("stragglers", SetupList::Stragglers, settingLabel("cluster.stragglers"),
+            stragglerText(scenario), request, scenario),
+        fixedBatchControl(request, scenario),
         transformerControl(
             "gpu", PlaygroundText::tr("GPU"), gpuChoices(), gpusText(scenario.cluster), scenario),
         transformerControl("sequence", settingLabel("model.transformer.sequence"),
             sequenceChoices(), sequenceText(scenario), scenario),
         workersControl(request, scenario),
-        sliderControl("bandwidth", Slider::Bandwidth, scenario, decades(6, 11),
-            speed.bandwidthBitsPerS, rateText,
-            [](Scenario& changed, double rate) {
-                setNetworkSpeed(changed.cluster, {rate, networkSpeed(changed.cluster).latencyS});
-            }),
-        sliderControl("latency", Slider::Latency, scenario, decades(-6, -1), speed.latencyS,
-            durationText,
-            [](Scenario& changed, double seconds) {
-                setNetworkSpeed(
-                    changed.cluster, {networkSpeed(changed.cluster).bandwidthBitsPerS, seconds});
-            }),
+        sliderControl(
+            "bandwidth", Slider::Bandwidth, scenario, decades(6, 11), speed.bandwidthBitsPerS),
+        sliderControl("latency", Slider::Latency, scenario, decades(-6, -1), speed.latencyS),
         batchControl(scenario)};
+}
+
+Control controlNamed(const ScenarioRequest& request, const std::string& id) {
+    for (Control& control : controlsOf(request))
+        if (control.id == id)
+            return std::move(control);
+    throw Error("Unknown control " + id + '.');
 }
 
 } // namespace
@@ -259,8 +276,9 @@ nlohmann::json controlsJson(const ScenarioRequest& request) {
         for (const Choice& choice : control.choices)
             options.push_back(choice.text.toStdString());
         all.push_back({{"id", control.id}, {"label", control.label.toStdString()},
-            {"slider", control.slider}, {"hidden", control.hidden}, {"options", options},
-            {"groups", control.groups}, {"axis", control.axis}, {"values", control.values},
+            {"slider", control.slider.has_value()}, {"hidden", control.hidden},
+            {"options", options}, {"groups", control.groups}, {"axis", control.axis},
+            {"values", control.values},
             {"questions", control.id == "preset" ? playgroundQuestions().size() : 0},
             {"index", control.index}, {"text", control.text.toStdString()}});
     }
@@ -269,21 +287,40 @@ nlohmann::json controlsJson(const ScenarioRequest& request) {
 
 ScenarioRequest withControl(const ScenarioRequest& request, const std::string& id,
     std::size_t index, std::optional<double> value) {
-    // The network belongs to the user's scenario, whose links an architecture may have replaced.
-    const Scenario shown = id == "network" ? request.scenario() : request.adapted().scenario;
-    const std::vector<Control> controls = controlsOf(request);
-    const auto control = std::ranges::find(controls, id, &Control::id);
-    if (control != controls.end() && control->hidden && value)
+    const Scenario shown = request.adapted().scenario;
+    const Control control = controlNamed(request, id);
+    if (control.hidden && value)
         return request;
-    if (control != controls.end() && value)
-        index = std::size_t(nearestStop(control->values, *value));
-    if (control == controls.end() || index >= control->choices.size())
+    if (value)
+        index = std::size_t(nearestStop(control.values, *value));
+    if (index >= control.choices.size())
         throw Error("Unknown option of the control " + id + '.');
+    if (control.slider)
+        return whatIfOf(request).with(*control.slider, control.values[index]).choices();
+    if (control.list)
+        return withListChoice(*control.list, request, shown, control.choices[index]);
+    if (id == "fixed-batch")
+        return whatIfOf(request).withFixedGlobalBatch(index > 0).choices();
     if (id == "model")
         return ModelList(request).choose(int(index), maxPlaygroundWorkers);
     Scenario changed = shown;
-    control->choices[index].apply(changed);
+    control.choices[index].apply(changed);
     return id == "preset" ? ScenarioRequest(changed) : request.withEdit(shown, changed);
+}
+
+ScenarioRequest withTypedValue(
+    const ScenarioRequest& request, const std::string& id, const QString& text) {
+    const Control control = controlNamed(request, id);
+    if (!control.slider)
+        throw Error("The control " + id + " takes no typed value.");
+    const SliderInfo& info = infoOf(*control.slider);
+    const std::optional<double> value = typedValue(text, info.unit, control.value);
+    constexpr double maxCount = 1e6;
+    if (!value || !std::isfinite(*value) || *value < 0
+        || (info.isWhole && (*value < 1 || *value > maxCount || *value != std::round(*value))))
+        throw Error(
+            PlaygroundText::tr("Enter a value such as %1.").arg(control.text).toStdString());
+    return whatIfOf(request).with(*control.slider, *value).choices();
 }
 
 } // namespace ringside

@@ -4,6 +4,8 @@
 #include "engine/scenario/adaptation/scenario_request.h"
 #include "engine/scenario/schema/json_text.h"
 
+#include <QString>
+
 #include <optional>
 #include <string>
 
@@ -17,5 +19,8 @@ nlohmann::json controlsJson(const ScenarioRequest& request);
 /// not show yet may have changed the options.
 ScenarioRequest withControl(const ScenarioRequest& request, const std::string& id,
     std::size_t index, std::optional<double> value = {});
+
+/// After a value has been typed beside a slider. Throws Error if it is none.
+ScenarioRequest withTypedValue(const ScenarioRequest&, const std::string& id, const QString& text);
 
 } // namespace ringside

@@ -177,8 +177,10 @@ WhatIfQuestion questionOfRequest(const Json& request, const ComparedSetup& setup
         = request.contains("question") ? playgroundQuestions() : std::vector<PlaygroundQuestion>();
     const std::size_t index = request.value("question", examples.size());
     WhatIfQuestion question = index < examples.size() ? examples[index].question : WhatIfQuestion();
-    question.request = WhatIfRequest(setup.request, ComputeTimes(scenario, 0).meanSeconds())
-                           .withFixedGlobalBatch(question.request.fixedGlobalBatch() > 0);
+    const bool fixesBatch = question.request.fixedGlobalBatch() > 0; // a link does not keep that
+    question.request = WhatIfRequest(setup.request, ComputeTimes(scenario, 0).meanSeconds());
+    if (fixesBatch)
+        question.request = question.request.withFixedGlobalBatch(true);
     question.baseline = setup.choice;
     question.axis = axisOfPath(request.value("axis", "")).value_or(question.axis);
     if (index >= examples.size() && supports(scenario, Capability::GpuCosts))
@@ -317,7 +319,7 @@ std::vector<PlaygroundQuestion> playgroundQuestions() {
 ComparedSetup setupOfQuestion(const PlaygroundQuestion& asked) {
     if (asked.question.result == WhatIfResult::Memory) // the list of layouts answers it
         return ComparedSetup(ScenarioRequest::exactly(layoutScenario(asked.scenario, 0)));
-    return ComparedSetup(ScenarioRequest(asked.scenario), asked.question.baseline);
+    return ComparedSetup(asked.question.request.choices(), asked.question.baseline);
 }
 
 std::optional<Slider> axisOfPath(std::string_view path) {

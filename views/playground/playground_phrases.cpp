@@ -57,6 +57,7 @@ constexpr std::pair<const char*, const char*> ownPhrases[]{
         QT_TRANSLATE_NOOP("PlaygroundText", "%1 is too large for a scenario file (limit: 1 MiB).")},
     {"not-opened", QT_TRANSLATE_NOOP("PlaygroundText", "%1 was not opened.")},
     {"bad-link", QT_TRANSLATE_NOOP("PlaygroundText", "The scenario in this link cannot be shown.")},
+    {"typed-value", QT_TRANSLATE_NOOP("PlaygroundText", "%1, typed value")},
     {"unchanged", QT_TRANSLATE_NOOP("PlaygroundText", "The scenario is unchanged.")},
     {"preparing", QT_TRANSLATE_NOOP("PlaygroundText", "Simulating the lesson's runs …")},
     {"simulating", QT_TRANSLATE_NOOP("PlaygroundText", "Simulating …")},

@@ -2,6 +2,7 @@
 #include "views/setup/number_box.h"
 
 #include "engine/scenario/schema/fault_list.h"
+#include "engine/setup/setup_lists.h"
 #include "engine/words/fault_text.h"
 
 #include <QCoreApplication>
@@ -45,21 +46,11 @@ QString NumberBox::shownText() const {
                    : QCoreApplication::translate("ScenarioField", m_field.whenNone);
 }
 
-/// A bare number has the unit that stood there: 10 in place of 100 Mbit/s is 10 Mbit/s.
-std::optional<double> NumberBox::valueTyped(const QString& text) const {
-    const auto isLetter = [](QChar character) { return character.isLetter(); };
-    if (!m_value || m_field.unit == Unit::None || std::any_of(text.begin(), text.end(), isLetter))
-        return valueOf(text, m_field.unit);
-    const QString shown = shownText();
-    const auto unit = std::find_if(shown.begin(), shown.end(), isLetter);
-    return valueOf(text + QStringView(unit, shown.end()).toString(), m_field.unit);
-}
-
 void NumberBox::readText() {
     const QString text = lineEdit()->text();
     if (text == shownText())
         return;
-    const auto typed = valueTyped(text);
+    const auto typed = typedValue(text, m_field.unit, m_value);
     if (!typed && m_field.whenNone
         && std::ranges::none_of(text, [](QChar c) { return c.isDigit(); }))
         return take(std::nullopt); // the words were put back, or the box was emptied

@@ -34,7 +34,6 @@ private:
     void readText();
     QString errorOf(std::optional<double> typed) const;
     QString shownText() const;
-    std::optional<double> valueTyped(const QString& text) const;
     double bounded(double value) const;
     double neighbour(double value, int direction) const;
 

@@ -11,6 +11,7 @@
 #include "engine/setup/model_list.h"
 #include "engine/setup/result_names.h"
 #include "engine/setup/scenario_field.h"
+#include "engine/setup/setup_lists.h"
 #include "engine/setup/setup_summary.h"
 #include "engine/words/catalog_words.h"
 #include "engine/words/fault_text.h"
@@ -35,11 +36,6 @@ namespace ringside {
 namespace {
 
 constexpr int architectureDigits = 24, controlGap = 5;
-
-/// Measured allreduce times replace the network.
-std::vector<Choice> selectableNetworks(const Scenario& scenario) {
-    return usesAllreduceTable(scenario) ? std::vector<Choice>() : networkChoices(scenario);
-}
 
 /// The request adapts the rest, as it does for the curve over worker counts.
 Scenario withChosenWorkers(Scenario scenario, int workers) {
@@ -227,22 +223,16 @@ void SetupBar::connectLists() {
     connect(m_workers, &QComboBox::activated, this, [this](int index) {
         submit(withChosenWorkers(m_scenario, m_workers->itemData(index).toInt()));
     });
-    connect(m_network, &QComboBox::activated, this, [this](int index) {
-        const Scenario& own = m_request.scenario();
-        emit chosen(
-            m_request.withEdit(own, withChoice(own, selectableNetworks(m_scenario), index)));
-    });
     connect(m_model, &QComboBox::activated, this,
         [this](int index) { emit chosen(ModelList(m_request).choose(index)); });
-    connect(m_training, &QComboBox::activated, this,
-        [this](int index) { submit(withChoice(m_scenario, trainingChoices(m_request), index)); });
-    connect(m_stragglers, &QComboBox::activated, this, [this](int index) {
-        submit(withChoice(m_scenario, stragglerChoices(m_request.scenario()), index));
-    });
-    for (std::size_t i = 0; i < m_options.size(); ++i)
-        connect(m_options[i], &QComboBox::activated, this, [this, i](int index) {
-            if (const auto options = mainOptions(m_scenario); i < options.size())
-                submit(withChoice(m_scenario, options[i].choices, index));
+    using enum SetupList;
+    for (const auto& [box, list] : {std::pair{m_network, Network}, {m_training, Training},
+             {m_stragglers, Stragglers}, {m_options[0], Option}, {m_options[1], SecondOption}})
+        connect(box, &QComboBox::activated, this, [this, list = list](int index) {
+            const std::vector<Choice> choices = listChoices(list, m_request, m_scenario);
+            if (std::size_t(index) < choices.size())
+                emit chosen(
+                    withListChoice(list, m_request, m_scenario, choices[std::size_t(index)]));
         });
     static_cast<FixedWidthBox<ArchitectureBox>*>(m_architecture)->whenCommitted([this] {
         emit choiceCommitted();
@@ -263,7 +253,8 @@ void SetupBar::setScenario(const Scenario& scenario, const ScenarioRequest& requ
     m_adaptation = request.adapted();
     showArchitectures();
     showWorkers();
-    fillChoices(m_training, trainingChoices(request), scenario, trainingText(scenario));
+    fillChoices(m_training, listChoices(SetupList::Training, request, scenario), scenario,
+        trainingText(scenario));
     if (supports(scenario, Capability::Training)) // the closed list has no space for the rate
         m_training->setItemData(m_training->currentIndex(),
             m_training->currentText().section(QStringLiteral(", "), 0, -2), briefTextRole);
@@ -273,13 +264,13 @@ void SetupBar::setScenario(const Scenario& scenario, const ScenarioRequest& requ
     m_model->setCurrentIndex(models.current());
     const QString preset = usesAllreduceTable(scenario) ? QString() : unlistedNetworkName(scenario);
     const bool hasNodes = scenario.cluster.gpusPerNode && scenario.cluster.emulate;
-    fillChoices(m_network, selectableNetworks(scenario), scenario,
+    fillChoices(m_network, listChoices(SetupList::Network, request, scenario), scenario,
         !preset.isEmpty() ? preset
             : hasNodes    ? networkName(scenario)
                           : networkText(scenario));
 
-    fillChoices(
-        m_stragglers, stragglerChoices(request.scenario()), scenario, stragglerText(scenario));
+    fillChoices(m_stragglers, listChoices(SetupList::Stragglers, request, scenario), scenario,
+        stragglerText(scenario));
     for (QComboBox* list : {static_cast<QComboBox*>(m_architecture), m_workers, m_network,
              m_stragglers, m_model, m_training})
         list->setToolTip(QStringLiteral("%1: %2").arg(list->accessibleName(), list->currentText()));
@@ -403,12 +394,6 @@ void fillChoices(QComboBox* list, const std::vector<Choice>& choices, const Scen
     if (match < 0)
         list->addItem(customText);
     list->setCurrentIndex(match < 0 ? list->count() - 1 : match);
-}
-
-Scenario withChoice(Scenario scenario, const std::vector<Choice>& choices, int index) {
-    if (std::size_t(index) < choices.size())
-        choices[std::size_t(index)].apply(scenario);
-    return scenario;
 }
 
 } // namespace ringside

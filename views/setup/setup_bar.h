@@ -81,7 +81,5 @@ private:
 /// `customText`.
 void fillChoices(QComboBox* list, const std::vector<Choice>& choices, const Scenario& scenario,
     const QString& customText);
-/// Applies entry `index` of such a list.
-Scenario withChoice(Scenario scenario, const std::vector<Choice>& choices, int index);
 
 } // namespace ringside

@@ -19,7 +19,8 @@ class Lab {
   #announcedSummary = '';
   /** Whether A is the baseline of B, and follows it. An edit of A ends that. */
   #isPair = shell.address.has('pair') && shell.slots.length === 1;
-  #controls = new ScenarioControls(this.edited.scenario.controls, (control, option, continues) => this.#choose(control, option, continues));
+  #controls = new ScenarioControls(this.edited.scenario.controls, (control, option, continues) => this.#choose(control, option, continues),
+    ({ id, axis }, typed) => this.#enqueue({ request: { control: id, typed }, failure: say.unchanged, continues: false, onApplied: () => { curveView.axis = axis; } }));
   #tried = new TriedList(shell.address.getAll('tried'), request => this.#changeSetup(request));
   /** The scenario before the latest choice. All positions of a moving slider start from it. */
   #beforeChoice = this.edited.scenario;
@@ -72,7 +73,7 @@ class Lab {
    */
   #choose({ id, axis, questions, values }, option, continues) {
     const onApplied = () => {
-      if (['preset', 'architecture', 'model'].includes(id)) curveView.question = option < questions ? String(option) : null;
+      if (['preset', 'architecture', 'model', 'fixed-batch'].includes(id)) curveView.question = option < questions ? String(option) : null;
       if (id === 'preset') {
         this.#endComparison();
         [priceView.isOpen, this.#tried.rows] = [false, []];

@@ -3,7 +3,7 @@
 
 /** The lists and sliders that the engine describes. */
 class ScenarioControls {
-  /** @type {Map<string, {input: HTMLInputElement | HTMLSelectElement, name: HTMLElement, output: HTMLOutputElement, state: Control}>} */
+  /** @type {Map<string, {input: HTMLInputElement | HTMLSelectElement, name: HTMLElement, output: HTMLInputElement, state: Control}>} */
   #controls = new Map();
   /** The slider that is held, or that a key has just moved. */
   #moving = { id: '', held: false, until: 0 };
@@ -11,22 +11,23 @@ class ScenarioControls {
   /**
    * @param {Control[]} controls
    * @param {(control: Control, index: number, continues: boolean) => void} onChange
+   * @param {(control: Control, text: string) => void} onTyped
    */
-  constructor(controls, onChange) {
+  constructor(controls, onChange, onTyped) {
     for (const state of controls) {
       const { id, slider } = state;
-      const field = document.createElement('div'), name = document.createElement('label'), output = document.createElement('output');
+      const field = document.createElement('div'), name = document.createElement('label'), output = document.createElement('input');
       const input = slider ? Object.assign(document.createElement('input'), { type: 'range' }) : document.createElement('select');
       const control = { input, name, output, state };
       name.className = slider ? '' : 'unseen'; // the entries of a list explain themselves
       name.htmlFor = input.id = `control-${id}`;
-      output.setAttribute('aria-hidden', 'true'); // the slider has it as aria-valuetext
+      Object.assign(output, { id: `value-${id}`, className: 'value', autocomplete: 'off', spellcheck: false, onchange: () => onTyped(control.state, output.value) });
       field.className = slider ? 'field slider' : 'field';
       field.append(name, ...(slider ? [output] : []), input);
       $(slider ? 'sliders' : 'lists').append(field);
       input.addEventListener('pointerdown', () => { this.#moving = { id: '', held: true, until: 0 }; });
       input.addEventListener(slider ? 'input' : 'change', () => {
-        if (slider) output.textContent = control.state.options[+input.value];
+        if (slider) output.value = control.state.options[+input.value];
         onChange(control.state, +input.value, slider && this.#continues(id));
       });
       this.#controls.set(id, control);
@@ -66,7 +67,8 @@ class ScenarioControls {
         input.max = String(options.length - 1);
         input.style.setProperty('--done', `${100 * selected / (options.length - 1)}%`);
         input.setAttribute('aria-valuetext', text);
-        output.textContent = text;
+        output.value = text;
+        output.setAttribute('aria-label', fill(say['typed-value'], label));
       }
       input.value = String(selected);
     }
