@@ -77,8 +77,8 @@ function showQuestion(name) {
   const act = mine.acts[name], { question } = act, last = name === 'Transfer';
   let answer = given[name];
   texts(act.texts);
-  const picture = last ? mine.acts.Flip.picture : mine.acts.Situation.picture;
-  present(act.picture.run ? act.picture : picture);
+  const isAnswered = last && answer !== undefined;
+  present(isAnswered ? act.answered.picture : last ? act.picture : mine.acts.Situation.picture);
   const chart = !last && question.chart && chartPlace(question.chart, columnsOfAnswer(question, answer), false);
   const field = askFor(question, words, answer, (value, points) => {
     answer = value;
@@ -86,8 +86,8 @@ function showQuestion(name) {
     notice('');
   });
   if (chart && question.kind !== 'curve') words.insertBefore(words.querySelector('.chart'), field.nextSibling);
-  if (last && act.tries) addTries(act.tries, name);
-  if (last && given[name] !== undefined) return showVerdict(act, field);
+  if (isAnswered) return showVerdict(act, field);
+  if (last) showCompared(act, name);
   if (!last) add(words, 'p', say['then-run'], { class: 'quiet' });
   ways(last ? say.answer : say.commit, () => {
     if (answer === undefined) return notice(say['answer-first']);
@@ -177,8 +177,13 @@ function showFlip(act) {
   texts(act.texts);
   present(act.picture);
   const showPair = pairPlace(act.pair);
-  if (act.tries) addTries(act.tries, 'Flip', showPair);
+  showCompared(act, 'Flip', showPair);
   ways(say.next);
+}
+/** The runs that an act compares, with its settings to try if it has any. */
+function showCompared({ tries, chart }, name, showPair) {
+  if (tries) addTries(tries, name, showPair);
+  else if (chart) chartPlace({ ...chart, apart: true }, chart.columns.map(() => null), false);
 }
 
 /**
@@ -214,7 +219,9 @@ function addTries({ controls, tries, chart }, act, showPair) {
     shown.high = Math.max(chart.high, ...columns.map(column => column.known)) * 1.15;
     draw();
     stack = comparedCurves = undefined;
+    $('show').hidden = false;
     presentRun(number);
+    layOut();
   };
   const lists = controls.map(({ name, words: choices, start }) => {
     const label = add(fields, 'label', name), list = add(fields, 'select');
@@ -238,6 +245,8 @@ function showVerdict(act, field) {
   add(words, 'p', right ? say.right : say['not-quite'], { class: 'told feedback' });
   if (!right && thought) add(words, 'p', fill(say['you-thought'], thought), { class: 'feedback' });
   for (const text of act.after) add(words, 'p', text, { class: 'feedback' });
+  const { chart, asked, values } = act.answered, own = question.kind === 'choice' ? values[answer.charCodeAt(0) - 65] : answer[0];
+  if (chart) chartPlace({ ...chart, apart: true, high: Math.max(chart.high, asked === null ? 0 : own) }, chart.columns.map((_, i) => i === asked ? own : null), false);
   const row = add(words, 'div', '', { class: 'on' });
   if (!right) button(row, say['answer-again'], () => { delete given.Transfer; go(step); }, 'first');
   button(row, say['page-back'], () => go(step - 1));
@@ -405,7 +414,8 @@ function longestWait(node) {
 }
 /** What a text points at: a run, and in it a node, its longest wait, or a round. */
 function present({ run, panel: name, key, value, stack: compared, curves }) {
-  if (!run || !(run in mine.runs)) return;
+  $('show').hidden = !(run in mine.runs); // the run of another page would mislead
+  if ($('show').hidden) { play(false); return; }
   panel = $('show').dataset.panel = name;
   comparedCurves = curves;
   presentRun(mine.runs[run]);
@@ -432,4 +442,4 @@ begin(() => {
 });
 
 // For tests.
-window.ringside = { lesson, stages, get mine() { return mine; }, get lead() { return lead; }, runNamed: name => recorded[lesson.places[mine.runs[name]]], handInText, variantOf };
+window.ringside = { lesson, stages, turn, given, get mine() { return mine; }, get lead() { return lead; }, runNamed: name => recorded[lesson.places[mine.runs[name]]], handInText, variantOf };

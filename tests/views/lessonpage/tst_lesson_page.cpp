@@ -8,6 +8,7 @@
 #include "tests/support/browser.h"
 #include "tests/support/window_texts.h"
 #include "views/lessonpage/lesson_page.h"
+#include "views/portable/lesson/compared_runs.h"
 #include "views/portable/lesson/lesson_parts.h"
 
 #include <QFile>
@@ -168,10 +169,50 @@ private slots:
         const WindowTexts texts(QStringLiteral("de"));
         QLocale::setDefault(QLocale(QLocale::German));
         const std::string page = lessonPageText(readBuiltInLesson(builtIn, "de"), goesOn);
-        QVERIFY2(page.size() < 600'000, qPrintable(QString::number(page.size())));
+        // A panel of contributions needs every round of its run, and this lesson has three such
+        // runs.
+        const std::size_t limit = builtIn.name == "watching-quorum" ? 750'000 : 600'000;
+        QVERIFY2(page.size() < limit, qPrintable(QString::number(page.size())));
         QVERIFY(page.find("<html lang=\"de\"") != page.npos);
         const nlohmann::json forClass = dataOf(page).at("lesson").at("variants").at(0);
         verifyVariation(readBuiltInLesson(builtIn), forClass.at("acts").at("Flip").at("tries"));
+    }
+
+    void everyPageShowsTheRunOfTheWindow_data() {
+        addLessonRows({"one-slow-worker", "does-it-fit"});
+    }
+    /// The window gets the picture of each page from PreparedLesson::picture().
+    void everyPageShowsTheRunOfTheWindow() {
+        if (Browser::program().isEmpty())
+            QSKIP("needs the program chromium");
+        QFETCH(int, number);
+        const Lesson lesson = readBuiltInLesson(builtInLessons()[std::size_t(number)]);
+        const QString path = m_folder.filePath(QStringLiteral("pages.html"));
+        writeLessonPage(lesson, path.toStdString(), goesOn);
+        Browser browser;
+        QVERIFY(browser.open(path));
+        PreparedLesson prepared(lesson, QString(), std::make_shared<SimulatedRecords>());
+        const auto shows = [&](int page, const Place& picture) {
+            const QString shown
+                = QStringLiteral("(ringside.turn(%1), document.getElementById('show')"
+                                 ".hidden ? undefined : ringside.lead)")
+                      .arg(page);
+            return browser
+                .value(picture.run.empty() ? shown + " === undefined"
+                                           : shown
+                            + QStringLiteral(" === (ringside.runNamed('%1') ?? null)")
+                                  .arg(QString::fromStdString(picture.run)))
+                .toBool();
+        };
+        QVERIFY(shows(0, prepared.picture(Act::Situation)));
+        QVERIFY(shows(1, prepared.picture(Act::Situation)));
+        QVERIFY(shows(3, prepared.picture(Act::Why)));
+        QVERIFY(shows(4, prepared.picture(Act::Flip)));
+        QVERIFY(shows(5, prepared.picture(Act::Transfer)));
+        browser.value("ringside.given.Transfer = ringside.mine.acts.Transfer.question.right");
+        QVERIFY(shows(5, prepared.picture(Act::Transfer, true)));
+        QCOMPARE(browser.value("document.querySelectorAll('#words .chart').length").toInt(),
+            ComparedRuns(prepared, Act::Transfer, true).empty() ? 0 : 1);
     }
 
     void aStrangersWordsStayWords() {

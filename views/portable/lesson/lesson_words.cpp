@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/portable/lesson/answer_columns.h"
+#include "views/portable/lesson/compared_runs.h"
 #include "views/portable/lesson/lesson_parts.h"
 #include "views/portable/scene/scenes.h"
 
@@ -98,6 +99,26 @@ Json questionJson(PreparedLesson& lesson, const LessonQuestion& question) {
         {"chart", chartOf(lesson, question)}};
 }
 
+/// Null unless it has several bars.
+Json comparedChart(const ComparedRuns& compared) {
+    return compared.empty() ? Json() : chartJson(compared.picture(), {});
+}
+
+/// What the last page shows once it is answered.
+Json answeredJson(PreparedLesson& lesson, const LessonQuestion& question) {
+    const ComparedRuns compared(lesson, Act::Transfer, true);
+    const std::optional<std::size_t> asked = compared.asked(question);
+    Json values = Json::array(); // of the choices
+    for (const Answer& answer : question.answers) {
+        const std::vector<Formula> formulas = formulasIn(answer.text);
+        values.push_back(
+            formulas.empty() ? Json() : Json(lesson.rehearsal().value(formulas.front()).value));
+    }
+    return {{"picture", placeJson(lesson, lesson.picture(Act::Transfer, true))},
+        {"chart", comparedChart(compared)}, {"asked", asked ? Json(*asked) : Json()},
+        {"values", values}};
+}
+
 /// Runs that the lesson shows, and how many of their rounds: all where each of them is spoken of.
 std::map<std::string, ShownRounds> shownRuns(PreparedLesson& lesson) {
     std::map<std::string, ShownRounds> shown;
@@ -111,6 +132,8 @@ std::map<std::string, ShownRounds> shownRuns(PreparedLesson& lesson) {
     for (std::size_t i = 0; i < actNames.size(); ++i) {
         const Act act = Act(i);
         show(lesson.picture(act).run, lesson.picture(act).panel);
+        if (act == Act::Transfer)
+            show(lesson.picture(act, true).run, lesson.picture(act, true).panel);
         for (const Clue& clue : lesson.clues(act))
             show(clue.place.run, clue.place.panel);
         for (const TimelineStack::Run& run : lesson.stackOf({.stackedIn = act}).runs) {
@@ -148,6 +171,11 @@ Json lessonWords(PreparedLesson& lesson, PlayedRuns& runs, TryResults results) {
         Json json = actJson(lesson, act);
         if (const auto& question = lesson.lesson().act(act).question)
             json["question"] = questionJson(lesson, *question);
+        if (act == Act::Flip || act == Act::Transfer)
+            json["chart"] = comparedChart(ComparedRuns(lesson, act, act == Act::Flip));
+        if (const auto& question = lesson.lesson().act(act).question;
+            question && act == Act::Transfer)
+            json["answered"] = answeredJson(lesson, *question);
         if (act == Act::Question || act == Act::Flip)
             json["pair"] = runs.pairJson(lessonPair(lesson, act));
         if (Json tries = triesOf(lesson, act, runs, results); !tries.is_null())
