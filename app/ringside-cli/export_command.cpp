@@ -200,6 +200,11 @@ void addChartOptions(CLI::App& command, ChartOptions& chart) {
     command.add_flag("--timeline", chart.timeline, "Draw the timeline below an animation")
         ->group("Charts and animations");
     command
+        .add_flag("--presented", chart.presented,
+            "Show an animation as when presenting, with its result, panel and chart. A .pdf then "
+            "has at most twelve slides")
+        ->group("Charts and animations");
+    command
         .add_flag("--plain", chart.plain,
             "Omit the title, also on a slide. A sweep chart then defaults to 85 mm")
         ->group("Charts and animations");

@@ -27,9 +27,11 @@ constexpr std::array<OptionRow, 11> optionRows{{
     {"chart:epoch-time, chart:study", "--equation"},
     {"chart:accuracy, chart:loss", "--clock"},
     {"chart:throughput", "--throughput"},
-    {"every chart", "--rounds", "chart:study, chart:epoch-time, chart:memory"},
-    {"every chart", "--keep-recipe", "chart:study, chart:timeline, chart:contributions"},
-    {"animation", "--size, --look, --rounds, --speed, --fps, --timeline, --lang"},
+    {"every chart", "--rounds",
+        "chart:study, chart:epoch-time, chart:memory, chart:epochs-finished"},
+    {"every chart", "--keep-recipe",
+        "chart:study, chart:timeline, chart:contributions, chart:epochs-finished"},
+    {"animation", "--size, --look, --rounds, --speed, --fps, --timeline, --presented, --lang"},
     {"page", "--title, --note, --moment, --rounds, --lang"},
 }};
 

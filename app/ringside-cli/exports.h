@@ -29,6 +29,7 @@ struct ChartOptions {
     std::optional<double> speed; ///< animation: of the slow motion, 1 = as in the window
     std::optional<int> framesPerSecond; ///< animation
     bool timeline = false; ///< animation
+    bool presented = false; ///< animation
     std::optional<std::string> result; ///< chart:study: "Epoch time", "test accuracy"
     std::optional<std::string> against; ///< chart:study: "Workers"
     std::string recipe; ///< a file with a recipe; empty = none

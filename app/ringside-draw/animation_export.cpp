@@ -2,6 +2,7 @@
 #include "app/ringside-cli/exports.h"
 #include "app/ringside-cli/interruption.h"
 #include "app/ringside-cli/messages.h"
+#include "app/ringside-cli/progress_bar.h"
 #include "app/ringside-cli/range_argument.h"
 #include "app/ringside-draw/drawing.h"
 #include "engine/base/error.h"
@@ -64,6 +65,7 @@ bool exportAnimation(const std::vector<std::string>& runFiles, const std::string
     AnimationStyle style = styleFrom(options);
     style.stopsOnly = ending == QStringLiteral("pdf");
     style.timeline = options.timeline;
+    style.presented = options.presented;
     Interruption interruption; // before the first thread
     const Drawing drawing;
     useLanguage(options.language);
@@ -79,12 +81,17 @@ bool exportAnimation(const std::vector<std::string>& runFiles, const std::string
         throw ScenarioError("--rounds",
             "includes steps that are not in the run file, which has "
                 + std::to_string(runs.front().stepEnds.size()) + " complete steps");
-    const StageAnimation animation = animationOf(runs, style);
+    readAnimatedResult(runs, style.presented);
+    const StageAnimation animation = animationOf(runs, style, lookOf(runs, style));
+    ProgressBar progress(progressStyle(false));
     bool stopped = false; // a signal after the last frame comes too late to stop anything
-    const QString fault = writeAnimation(animation, target, [&](qsizetype) {
+    const QString fault = writeAnimation(animation, target, [&](qsizetype done) {
+        progress.show(
+            "frame " + std::to_string(done) + " of " + std::to_string(animation.frames()));
         stopped = interruption.arrived();
         return !stopped;
     });
+    progress.clear();
     if (stopped)
         return false;
     if (!fault.isEmpty())

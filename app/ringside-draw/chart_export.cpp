@@ -13,7 +13,9 @@
 #include "engine/sweep/paper_sweeps.h"
 #include "engine/sweep/sweep_figure.h"
 #include "views/charts/panel_figures.h"
+#include "views/charts/progress_figure.h"
 #include "views/charts/run_selection.h"
+#include "views/export/presented_result.h"
 #include "views/figure/curve_filter.h"
 #include "views/figure/figure_caption.h"
 #include "views/figure/figure_export.h"
@@ -123,6 +125,24 @@ void writePanelFigure(const std::string& chart, const std::vector<std::string>& 
     saveWithCaption(figure, style, path, options);
 }
 
+/// Of two runs, the first is the baseline.
+void writeProgressFigure(const std::vector<std::string>& runFiles, const std::string& path,
+    const ChartOptions& options) {
+    if (runFiles.size() > 2)
+        throw ScenarioError("FILE", "must be one run, or a baseline and a run, for this chart");
+    const FigureStyle style = styleFrom(options, {});
+    const Drawing drawing;
+    const RunSelection run({runFiles.back()});
+    if (!chartInfo(ChartKind::Progress).appliesTo(run.first().scenario()))
+        throw ScenarioError(
+            "FILE", runFiles.back() + " is a timing study, which has no such chart");
+    const Figure figure = inLanguage(options.language, path,
+        [&] { return progressOfRun(run.first(), readPhaseAnswer(runFiles, Time::max()).answer); });
+    if (figure.isEmpty())
+        throw ScenarioError("FILE", runFiles.back() + " has no complete epoch");
+    saveWithCaption(figure, style, path, options);
+}
+
 void writeFigure(FigureRecipe recipe, const std::vector<std::string>& runFiles,
     const std::string& path, const ChartOptions& options) {
     const std::string chart = chartInfo(recipe.chart).id;
@@ -204,7 +224,8 @@ std::vector<std::string> chartNames() {
     std::vector<std::string> names{studyChartName};
     for (const ChartInfo& info : charts())
         names.emplace_back(info.id);
-    names.insert(names.end(), {timelineChartId, contributionChartId});
+    names.insert(
+        names.end(), {timelineChartId, contributionChartId, chartInfo(ChartKind::Progress).id});
     return names;
 }
 
@@ -287,6 +308,8 @@ void exportChart(const std::string& chart, const std::vector<std::string>& runFi
     requireFigureEnding(path);
     if (chart == timelineChartId || chart == contributionChartId)
         return writePanelFigure(chart, runFiles, path, options);
+    if (chart == chartInfo(ChartKind::Progress).id)
+        return writeProgressFigure(runFiles, path, options);
     FigureRecipe recipe;
     recipe.choice.equation = false;
     if (!options.recipe.empty())

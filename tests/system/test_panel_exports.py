@@ -3,6 +3,8 @@
 """Slides, the timeline and the contribution matrix on the command line, and charts of very many workers."""
 
 import re
+import shutil
+import subprocess
 import unittest
 
 from test_architectures import Case
@@ -24,6 +26,40 @@ class PanelExports(Case):
         self.cli("export ring.ringside fast.ringside --what animation --to slides.pdf")
         pages = len(re.findall(rb"/Type /Page\b", (self.folder / "slides.pdf").read_bytes()))
         self.assertEqual(pages, 1 + 2 * 7)  # both compute at the same time
+
+    def slides(self, arguments):
+        self.cli(f"export {arguments} --what animation --to slides.pdf")
+        text = subprocess.check_output(["pdftotext", "slides.pdf", "-"], cwd=self.folder, text=True)
+        return [" ".join(page.split()) for page in text.split("\f")[:-1]]
+
+    @unittest.skipUnless(shutil.which("pdftotext"), "needs pdftotext")
+    def test_presented_slides_state_the_result(self):
+        setup = f"first-run --set workers=8 --set epochs=2 --set {STRAGGLER}"
+        self.cli(f"simulate {setup} --record ring.ringside")
+        said = self.cli(f"simulate {setup} --architecture eager-solo --record solo.ringside").stdout
+        factor = re.search(r"\d\.\d× as fast as Ring", said).group()
+        for files in "solo.ringside", "ring.ringside solo.ringside":
+            slides = self.slides(f"{files} --presented")
+            self.assertIn(len(slides), range(3, 13))
+            for slide in slides:
+                self.assertIn(factor, slide)
+            self.assertNotIn("Step ", slides[-1].replace("Step time", ""))
+            hops = self.slides(files)
+            self.assertGreater(len(hops), 12)
+            self.assertIn(factor, hops[0])
+
+    def test_presented_steps_must_share_one_result(self):
+        change = 'changes=[{"at":{"cluster_s":0.1},"path":"cluster.latency_s","value":0.01}]'
+        self.cli(f"simulate first-run --set steps=8 --set {change} --record ring.ringside")
+        refused = self.cli("export ring.ringside --what animation --presented --rounds 2..6 --to s.pdf", 2)
+        self.assertIn("no common result", refused.stderr)
+
+    def test_epochs_are_exported_with_their_lines(self):
+        self.cli("simulate first-run --set epochs=3 --record ring.ringside")
+        self.cli("export ring.ringside --what chart:epochs-finished --to e.csv")
+        table = (self.folder / "e.csv").read_text()
+        self.assertIn("Ring: 1.35 s", table)
+        self.assertIn("4.04", table)  # 150 steps of 20 ms and six hops of 1.16 ms
 
     def test_the_timeline_has_the_times_of_its_steps(self):
         self.cli(f"simulate first-run --set steps=6 --set {STRAGGLER} --record ring.ringside")

@@ -140,4 +140,10 @@ PriceLine PriceModel::line() const {
         true};
 }
 
+SetupAnswer withKnownPrice(SetupAnswer answer, const PriceModel& price) {
+    if (answer.price.isOffer || price.state() == PriceModel::State::Training)
+        answer.price = {};
+    return answer;
+}
+
 } // namespace ringside

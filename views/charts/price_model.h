@@ -53,4 +53,7 @@ private:
     LatestJob m_job{8}; ///< yields to the GUI thread, but not to the estimates
 };
 
+/// Without a price that is only offered, or still being trained.
+SetupAnswer withKnownPrice(SetupAnswer, const PriceModel&);
+
 } // namespace ringside

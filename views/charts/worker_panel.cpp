@@ -64,12 +64,6 @@ void WorkerPanel::refresh() {
     update();
 }
 
-bool WorkerPanel::hasBarsOrWaits() const {
-    return m_bars.isAvailable() || std::ranges::any_of(waits().workers, [this](const auto& worker) {
-        return worker.seconds > waits().elapsed / 100;
-    });
-}
-
 double WorkerPanel::barTextSize() const {
     return stepBarsTextSize(m_heightLimit, fontInfo().pixelSize());
 }

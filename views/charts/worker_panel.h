@@ -32,7 +32,7 @@ public:
 
     bool showsBars() const { return m_bars.isAvailable() && m_bars.isPreferred() != m_isSwitched; }
     /// False if it would show only waits that are practically zero.
-    bool hasBarsOrWaits() const;
+    bool hasBarsOrWaits() const { return m_bars.isAvailable() || waits().isNotable(); }
     /// Null while they are simulated.
     const StepBars* bars() const { return m_bars.bars(); }
 

@@ -46,6 +46,10 @@ std::vector<double> WorkerWaits::Values::shares() const {
     return all;
 }
 
+bool WorkerWaits::Values::isNotable() const {
+    return std::ranges::any_of(shares(), [](double share) { return share > 0.01; });
+}
+
 WorkerWaits::WorkerWaits(const RunResults& results)
     : m_results(results) {
     connect(&results, &RunResults::changed, this, &WorkerWaits::refresh);

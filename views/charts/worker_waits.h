@@ -47,6 +47,8 @@ public:
 
         /// Each worker's waiting as a share of the time; empty while that is unknown.
         std::vector<double> shares() const;
+        /// False if all waits are practically zero.
+        bool isNotable() const;
     };
 
     /// `baselineWaits` are those of waitsPerSample(), or empty.

@@ -633,7 +633,11 @@ std::vector<ExportItem> ComparePage::exportItems() const {
 }
 
 std::vector<DisplayedRun> ComparePage::displayed() const {
-    return isSweep() ? std::vector<DisplayedRun>() : m_replay->displayed();
+    std::vector<DisplayedRun> runs
+        = isSweep() ? std::vector<DisplayedRun>() : m_replay->displayed();
+    if (runs.size() == 2 && !m_answers.isPending() && answer().baseline)
+        runs.back().answer = withKnownPrice(answer(), m_answers.price());
+    return runs;
 }
 
 std::vector<Figure> ComparePage::figures() const {

@@ -1,14 +1,19 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/export/animated_runs.h"
 
+#include "engine/answer/run_answer.h"
 #include "engine/base/error.h"
 #include "engine/record/record.h"
 #include "engine/record/round_reader.h"
 #include "engine/record/rows.h"
+#include "engine/scenario/workload.h"
+#include "views/export/presented_look.h"
 #include "views/export/stage_animation.h"
 #include "views/portable/moment/frame_annotator.h"
 #include "views/portable/moment/round_slice.h"
 #include "views/portable/moment/typical_step.h"
+
+#include <QCoreApplication>
 
 #include <algorithm>
 #include <memory>
@@ -31,9 +36,23 @@ void readAnimatedRun(AnimatedRun& run, const SceneContext& context) {
     run.stepEnds.clear();
     for (const RoundRow& round : rounds)
         run.stepEnds.push_back(round.end);
-    run.typicalStep = rounds.empty() ? 0 : typicalOrLastStep(reader.scenario(), rounds);
+    // The answer in the file is that of the last phase.
+    const Time change = PhaseList(reader.scenario(), annotator->changes()).last().begin;
+    const auto changed = std::ranges::lower_bound(rounds, change, {}, &RoundRow::begin);
+    if (!rounds.empty())
+        run.typicalStep = typicalOrLastStep(
+            reader.scenario(), {changed == rounds.end() ? rounds.begin() : changed, rounds.end()});
     run.scenario = reader.scenario();
     run.annotator = std::move(annotator);
+}
+
+/// The file of a run in progress has no baseline yet.
+SceneContext contextOfRun(const AnimatedRun& run) {
+    if (!run.answer || !supports(run.answer->answer.own.scenario, Capability::GpuCosts))
+        return sceneContextOf(readBaseline(run.file));
+    const SetupAnswer& answer = run.answer->answer;
+    return {answer.own.scenario,
+        answer.baseline ? std::optional(answer.baseline->scenario) : std::nullopt};
 }
 
 void readAnimatedSlices(AnimatedRun& run, Step first, Step last) {
@@ -60,8 +79,7 @@ void readAnimatedRuns(std::vector<AnimatedRun>& runs) {
         scenarios.push_back(RunReader(run.file, RowsRead::AllButMessages).scenario());
     for (std::size_t index = 0; index < runs.size(); ++index)
         readAnimatedRun(runs[index],
-            runs.size() == 1 ? sceneContextOf(readBaseline(runs[index].file))
-                             : sideBySideContext(scenarios, index));
+            runs.size() == 1 ? contextOfRun(runs[index]) : sideBySideContext(scenarios, index));
 }
 
 void readAnimatedSteps(std::vector<AnimatedRun>& runs, Step first, Step last) {
@@ -85,12 +103,52 @@ void readAnimatedSteps(std::vector<AnimatedRun>& runs, Step first, Step last) {
     }
 }
 
-StageAnimation animationOf(const std::vector<AnimatedRun>& runs, const AnimationStyle& style) {
+void readAnimatedResult(std::vector<AnimatedRun>& runs, bool presented) {
+    AnimatedRun& last = runs.back();
+    if (last.slices.empty())
+        return;
+    std::vector<std::string> files;
+    QStringList names;
+    for (const AnimatedRun& run : runs) {
+        files.push_back(run.file);
+        names << run.name;
+    }
+    const RoundRow &first = last.slices.front().round, &latest = last.slices.back().round;
+    if (!last.answer || !last.answer->covers(latest.end)) {
+        last.answer = readPhaseAnswer(files, latest.end);
+        last.result.reset();
+    }
+    if (presented && first.end < last.answer->from)
+        throw ScenarioError("--rounds",
+            QCoreApplication::translate("AnimatedRuns",
+                "The run changed within these steps, so they have no common result. Choose steps "
+                "before or after the change.")
+                .toStdString());
+    if (presented && !last.result)
+        last.result = std::make_shared<const PresentedResult>(
+            readPresentedResult(files, names, last.answer->answer, latest.step));
+}
+
+std::shared_ptr<const PresentedLook> lookOf(
+    const std::vector<AnimatedRun>& runs, const AnimationStyle& style) {
+    const AnimatedRun& last = runs.back();
+    if (!style.presented || !last.result)
+        return nullptr;
+    return std::make_shared<const PresentedLook>(last.result, style.pixels, style.dark,
+        runs.size() > 1, showsMemory(last.scenario, last.annotator->context()));
+}
+
+StageAnimation animationOf(const std::vector<AnimatedRun>& runs, const AnimationStyle& style,
+    std::shared_ptr<const PresentedLook> look) {
     const AnimatedRun& leader = runs.front();
     StageAnimation animation(leader.scenario, leader.slices, leader.annotator, style, leader.name);
     for (const AnimatedRun& run : std::span(runs).subspan(1))
         animation.addBeside(
             run.scenario, run.slices, run.annotator, run.name, run.origin - leader.origin);
+    if (look)
+        animation.present(std::move(look));
+    else if (const std::optional<PhaseAnswer>& found = runs.back().answer)
+        animation.setHeadline(standaloneHeadline(found->answer), found->from, found->until);
     return animation;
 }
 

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "engine/scenario/scenario.h"
+#include "views/export/presented_result.h"
 #include "views/export/stage_animation.h"
 #include "views/portable/moment/frame_annotator.h"
 #include "views/portable/moment/round_slice.h"
@@ -26,6 +27,11 @@ struct AnimatedRun {
     std::vector<Time> stepEnds;
     Step typicalStep = 0;
     std::vector<RoundSlice> slices;
+
+    /// Of the last run. A screen may know it better than the file, and with its price.
+    std::optional<PhaseAnswer> answer = {};
+    /// Of the last run; see readAnimatedResult().
+    std::shared_ptr<const PresentedResult> result = {};
 };
 
 /// Reads all but the steps themselves. Blocks. Throws FileError.
@@ -35,7 +41,16 @@ void readAnimatedRuns(std::vector<AnimatedRun>& runs);
 /// over 1000 such steps.
 void readAnimatedSteps(std::vector<AnimatedRun>& runs, Step first, Step last);
 
-/// The steps that have been read, from left to right.
-StageAnimation animationOf(const std::vector<AnimatedRun>& runs, const AnimationStyle& style);
+/// Reads the answer for the steps that have been read and, for the presented look, all else that it
+/// shows, unless they are known. Blocks. Throws FileError, and ScenarioError if the presented steps
+/// have several answers.
+void readAnimatedResult(std::vector<AnimatedRun>& runs, bool presented);
+/// Null unless the style is presented and the result has been read. It needs the GUI thread.
+std::shared_ptr<const PresentedLook> lookOf(
+    const std::vector<AnimatedRun>& runs, const AnimationStyle& style);
+
+/// The steps that have been read, from left to right. Any thread.
+StageAnimation animationOf(const std::vector<AnimatedRun>& runs, const AnimationStyle& style,
+    std::shared_ptr<const PresentedLook> look = {});
 
 } // namespace ringside

@@ -6,9 +6,11 @@
 #include "engine/setup/result_names.h"
 #include "engine/words/catalog_words.h"
 #include "engine/words/number_text.h"
+#include "views/export/presented_look.h"
 #include "views/playback/lens_player.h"
 #include "views/portable/moment/stage_words.h"
 #include "views/portable/moment/stops.h"
+#include "views/portable/scene/scene.h"
 #include "views/stage/stage_painter.h"
 #include "views/timeline/timeline_picture.h"
 
@@ -93,11 +95,60 @@ void StageAnimation::addBeside(const Scenario& scenario, std::vector<RoundSlice>
     if (m_style.stopsOnly)
         addStops(other);
     m_beside.push_back(std::move(other));
+    followMoments();
+}
+
+void StageAnimation::followMoments() {
     for (StageAnimation& beside : m_beside) {
         beside.m_moments.clear();
         for (const Moment& moment : m_moments)
             beside.m_moments.push_back(beside.momentAt(moment.at + beside.m_offset));
     }
+}
+
+void StageAnimation::setHeadline(const QString& headline, Time from, Time until) {
+    m_headline = headline;
+    m_headlineFrom = from;
+    m_headlineUntil = until;
+}
+
+void StageAnimation::present(std::shared_ptr<const PresentedLook> look) {
+    m_look = std::move(look);
+    if (!m_style.stopsOnly || m_moments.empty())
+        return;
+    keepOneStopPerStage();
+    if ((m_endsWithResult = m_look->hasResultSlide()))
+        m_moments.push_back(m_moments.back());
+    followMoments();
+}
+
+/// A stage lasts while the captions of all runs stay the same. Its middle stop stands for it.
+void StageAnimation::keepOneStopPerStage() {
+    constexpr std::size_t maxStages = 11;
+    const auto captionsAt = [this](std::size_t stop) {
+        QStringList captions;
+        for (std::size_t run = 0; run <= m_beside.size(); ++run) {
+            const StageAnimation& one = run == 0 ? *this : m_beside[run - 1];
+            const Moment& moment = one.m_moments[stop];
+            const Round& round = one.m_rounds[moment.round];
+            captions << one.m_annotator
+                            ->annotated(cardsAt(round.slice, round.index, moment.at), round.slice)
+                            .sentence;
+        }
+        return captions;
+    };
+    std::vector<Moment> stages;
+    for (std::size_t first = 0, end = 1; first < m_moments.size(); first = end++) {
+        for (const QStringList captions = captionsAt(first);
+             end < m_moments.size() && captionsAt(end) == captions;)
+            ++end;
+        stages.push_back(m_moments[(first + end - 1) / 2]);
+    }
+    const std::size_t kept = std::min(stages.size(), maxStages);
+    m_moments.clear();
+    for (std::size_t slide = 0; slide < kept; ++slide)
+        m_moments.push_back(
+            stages[slide * (stages.size() - 1) / std::max<std::size_t>(1, kept - 1)]);
 }
 
 /// Without a badge: the speed of the shared clock is shown once.
@@ -183,22 +234,70 @@ QImage StageAnimation::frame(qsizetype number) const {
 
 void StageAnimation::paint(QPainter& painter, qsizetype number) const {
     const Theme theme = m_style.dark ? Theme::darkTheme() : Theme::light();
+    painter.fillRect(QRect({}, m_style.pixels), theme.panel);
+    if (m_look)
+        return paintPresented(painter, number);
+    painter.setPen(theme.text);
+    const double top = paintHeadline(painter, number);
     const int width = m_style.pixels.width() / int(m_beside.size() + 1);
     // The stage's texts are made for some 750 pixels of width.
     const double scale = std::max(1.0, width / 960.0);
-    const QSizeF size = QSizeF(width, m_style.pixels.height()) / scale;
+    const QSizeF size = QSizeF(width, m_style.pixels.height() - top) / scale;
     const int titleLines = size.width() >= 900 ? 1 : size.width() >= 400 ? 2 : 3;
-    painter.fillRect(QRect({}, m_style.pixels), theme.panel);
     for (std::size_t i = 0; i <= m_beside.size(); ++i) {
         painter.save();
-        painter.translate(double(i) * width, 0);
+        painter.translate(double(i) * width, top);
         if (i > 0)
             painter.fillRect(0, 0, 1, m_style.pixels.height(), theme.border);
         painter.scale(scale, scale);
         painter.setPen(theme.text);
-        (i == 0 ? *this : m_beside[i - 1]).paintPanel(painter, number, size, titleLines);
+        (i == 0 ? *this : m_beside[i - 1]).paintPanel(painter, number, size, titleLines, nullptr);
         painter.restore();
     }
+}
+
+void StageAnimation::paintPresented(QPainter& painter, qsizetype number) const {
+    const Moment& moment = m_moments[std::size_t(number)];
+    const RoundSlice& slice = m_rounds[moment.round].slice;
+    painter.save();
+    const double scale = m_style.pixels.width() / m_look->size().width();
+    painter.scale(scale, scale);
+    if (m_endsWithResult && number + 1 == frames()) {
+        m_look->paintResult(painter, slice);
+        return painter.restore();
+    }
+    m_look->paint(painter, slice, moment.at);
+    for (std::size_t i = 0; i <= m_beside.size(); ++i) {
+        const QRectF room = columnsOf(m_look->stageRect(), double(m_beside.size() + 1), double(i));
+        painter.save();
+        painter.translate(room.topLeft());
+        painter.setPen((m_style.dark ? Theme::darkTheme() : Theme::light()).text);
+        (i == 0 ? *this : m_beside[i - 1])
+            .paintPanel(painter, number, room.size(), m_beside.empty() ? 0 : 1, m_look.get());
+        painter.restore();
+    }
+    painter.restore();
+}
+
+/// Returns the height of its line, which is 0 if it is left out of all frames.
+double StageAnimation::paintHeadline(QPainter& painter, qsizetype number) const {
+    constexpr int minPixels = 11;
+    const QSize& pixels = m_style.pixels;
+    QFont font = m_font;
+    font.setWeight(QFont::DemiBold);
+    font.setPixelSize(std::max(minPixels, std::min(pixels.width() / 45, pixels.height() / 24)));
+    const auto fits
+        = [&] { return QFontMetricsF(font).horizontalAdvance(m_headline) <= pixels.width() - 28; };
+    while (font.pixelSize() > minPixels && !fits())
+        font.setPixelSize(font.pixelSize() - 1);
+    if (m_headline.isEmpty() || !fits())
+        return 0;
+    const QRectF line(14, 0, pixels.width() - 28, 1.5 * font.pixelSize());
+    const Time at = m_beside.empty() ? moment(number) : m_beside.back().moment(number);
+    painter.setFont(font);
+    if (at >= m_headlineFrom && at <= m_headlineUntil)
+        painter.drawText(line, Qt::AlignLeft | Qt::AlignBottom, m_headline);
+    return line.height();
 }
 
 /// Returns its height, which is the same in every frame. A long title gets a smaller font.
@@ -206,10 +305,10 @@ double StageAnimation::paintTitle(
     QPainter& painter, qsizetype number, double width, int lines) const {
     constexpr int flags = Qt::AlignLeft | Qt::AlignBottom | Qt::TextWordWrap, minPixels = 8;
     QFont font = m_font;
-    font.setPixelSize(int(std::clamp(width / 48, 11.0, 18.0)));
+    font.setPixelSize(m_style.presented ? 20 : int(std::clamp(width / 48, 11.0, 18.0)));
     font.setWeight(QFont::DemiBold);
     const QRectF box(14, 0, width - 28, (0.4 + 1.4 * lines) * font.pixelSize());
-    const QString text = title(number);
+    const QString text = lines == 1 && m_style.presented ? m_name : title(number);
     while (font.pixelSize() > minPixels
         && QFontMetricsF(font).boundingRect(box, flags, text).height() > box.height())
         font.setPixelSize(font.pixelSize() - 1);
@@ -218,19 +317,22 @@ double StageAnimation::paintTitle(
     return box.height();
 }
 
-void StageAnimation::paintPanel(
-    QPainter& painter, qsizetype number, QSizeF size, int titleLines) const {
+void StageAnimation::paintPanel(QPainter& painter, qsizetype number, QSizeF size, int titleLines,
+    const PresentedLook* look) const {
     const Moment& moment = m_moments[std::size_t(number)];
     const Theme theme = m_style.dark ? Theme::darkTheme() : Theme::light();
     const QRectF area(QPointF(), size);
-    const double titleHeight = paintTitle(painter, number, area.width(), titleLines);
+    const double titleHeight
+        = titleLines > 0 ? paintTitle(painter, number, area.width(), titleLines) : 0;
     const double timelineHeight
         = m_timeline ? std::min(m_timeline->preferredHeight(), 0.3 * area.height()) : 0;
-    StagePainter stage(m_scenario, theme, m_font, area.adjusted(1, titleHeight, 0, -timelineHeight),
-        false, m_annotator->context());
+    StagePainter stage(m_scenario, theme, look ? look->font() : m_font,
+        area.adjusted(1, titleHeight, 0, -timelineHeight), false, m_annotator->context());
     stage.setStep(m_scenario, m_rounds[moment.round].slice, m_rounds[moment.round].index);
     StageCaption caption;
-    caption.badge = moment.badge;
+    caption.badge = look ? QString() : moment.badge;
+    if (look && look->showsContributions())
+        stage.omitContributions();
     stage.paintGround(painter);
     stage.paintMoment(painter, content(number), caption);
     if (!m_timeline)

@@ -20,6 +20,7 @@ class QPainter;
 
 namespace ringside {
 
+class PresentedLook;
 class TimelinePicture;
 
 struct AnimationStyle {
@@ -29,6 +30,7 @@ struct AnimationStyle {
     bool dark = false;
     bool stopsOnly = false; ///< one frame per stop, for slides
     bool timeline = false; ///< below the animation
+    bool presented = false; ///< like the presented Run or Compare tab; see PresentedLook
 };
 
 /// Rounds of a run as a row of pictures of the stage, on the clock of the playback: the same slow
@@ -45,6 +47,12 @@ public:
     void addBeside(const Scenario& scenario, std::vector<RoundSlice> rounds,
         std::shared_ptr<const FrameAnnotator> annotator, const QString& name = {},
         Time offset = {});
+
+    /// Above the title, in the frames from `from` to `until`.
+    void setHeadline(const QString& headline, Time from, Time until);
+    /// In place of headline and title. Slides then have one stop per stage of a step, twelve at
+    /// most, and end with the result. Call it after addBeside().
+    void present(std::shared_ptr<const PresentedLook> look);
 
     qsizetype frames() const { return qsizetype(m_moments.size()); }
     double seconds() const { return double(frames()) / m_style.framesPerSecond; }
@@ -75,12 +83,17 @@ private:
         std::vector<Time> hops; ///< for slides: the stops with a payload in transit
     };
     void addRound(RoundSlice slice);
+    void keepOneStopPerStage();
+    void followMoments();
+    void paintPresented(QPainter& painter, qsizetype frame) const;
+    double paintHeadline(QPainter& painter, qsizetype frame) const;
     void addStops(const StageAnimation& other);
     void nameHop(StageFrame& frame, const Round& round) const;
     double paintTitle(QPainter& painter, qsizetype frame, double width, int lines) const;
     Moment momentAt(Time time) const;
-    /// This run's part of a frame.
-    void paintPanel(QPainter& painter, qsizetype frame, QSizeF size, int titleLines) const;
+    /// This run's part of a frame. `look` may be null.
+    void paintPanel(QPainter& painter, qsizetype frame, QSizeF size, int titleLines,
+        const PresentedLook* look) const;
 
     Scenario m_scenario;
     QString m_name;
@@ -89,6 +102,10 @@ private:
     std::shared_ptr<const FrameAnnotator> m_annotator;
     AnimationStyle m_style;
     QFont m_font;
+    QString m_headline;
+    Time m_headlineFrom, m_headlineUntil;
+    std::shared_ptr<const PresentedLook> m_look;
+    bool m_endsWithResult = false;
     std::vector<Round> m_rounds;
     std::vector<Moment> m_moments;
     std::vector<StageAnimation> m_beside;

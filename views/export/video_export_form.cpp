@@ -19,10 +19,11 @@ namespace {
 constexpr Step maxVideoSteps = 50; ///< the command line has no limit
 
 /// A few frames per step suffice to find one in the middle.
-StageAnimation previewAnimation(const std::vector<AnimatedRun>& runs, AnimationStyle style) {
+StageAnimation previewAnimation(const std::vector<AnimatedRun>& runs, AnimationStyle style,
+    std::shared_ptr<const PresentedLook> look = {}) {
     style.framesPerSecond = 2;
     style.speed = 1;
-    return animationOf(runs, style);
+    return animationOf(runs, style, std::move(look));
 }
 
 } // namespace
@@ -30,9 +31,15 @@ StageAnimation previewAnimation(const std::vector<AnimatedRun>& runs, AnimationS
 std::vector<AnimatedRun> animatedRuns(const std::vector<DisplayedRun>& runs) {
     std::vector<AnimatedRun> animated;
     animated.reserve(runs.size());
-    for (const DisplayedRun& run : runs)
+    for (const DisplayedRun& run : runs) {
         animated.push_back(
             {.file = run.recordPath.toStdString(), .name = run.name, .origin = run.origin});
+        if (run.answer && run.store) {
+            const PhaseList& phases = run.store->phases();
+            animated.back().answer
+                = {*run.answer, phases[run.phase()].begin, phases.endOf(run.phase())};
+        }
+    }
     return animated;
 }
 
@@ -59,6 +66,7 @@ VideoExportForm::VideoExportForm(
 void VideoExportForm::setRuns(const std::vector<DisplayedRun>& runs) {
     m_runs = animatedRuns(runs);
     m_range = {};
+    m_presentedLook.reset();
     ++m_generation;
     const DisplayedRun& run = runs.front();
     for (QSpinBox* end : {m_from, m_to}) {
@@ -106,8 +114,18 @@ void VideoExportForm::makeForm(const AnimationStyle& initial) {
     m_timeline = new QCheckBox(tr("&Include the timeline"), this);
     form->addRow(m_timeline);
     connect(m_timeline, &QCheckBox::toggled, this, &VideoExportForm::prepare);
-    connect(m_size, &QComboBox::currentIndexChanged, this, &VideoExportForm::prepare);
-    connect(m_look, &QComboBox::currentIndexChanged, this, &VideoExportForm::prepare);
+    m_presented = new QCheckBox(tr("Show the &result and the charts"), this);
+    m_presented->setToolTip(tr("As when presenting. Slides then have one per stage of the step, "
+                               "instead of one per hop."));
+    m_presented->setChecked(initial.presented);
+    form->addRow(m_presented);
+    const auto restyle = [this] {
+        m_presentedLook.reset();
+        prepare();
+    };
+    connect(m_presented, &QCheckBox::toggled, this, restyle);
+    connect(m_size, &QComboBox::currentIndexChanged, this, restyle);
+    connect(m_look, &QComboBox::currentIndexChanged, this, restyle);
 }
 
 AnimationStyle VideoExportForm::videoStyle() const {
@@ -117,6 +135,7 @@ AnimationStyle VideoExportForm::videoStyle() const {
     style.dark = m_look->currentIndex() == 1;
     style.stopsOnly = m_slides;
     style.timeline = m_timeline->isChecked();
+    style.presented = m_presented->isChecked();
     return style;
 }
 
@@ -128,20 +147,26 @@ void VideoExportForm::prepare() {
     if (m_to->value() - m_from->value() >= maxVideoSteps)
         return setStatus(tr("Select at most %1 steps.").arg(maxVideoSteps), false);
     const std::pair range(m_from->value(), m_to->value());
-    if (range != m_range)
+    if (range != m_range || (m_presented->isChecked() && !m_presentedLook))
         setStatus(tr("Loading steps …"), false);
     if (std::exchange(m_preparing, true))
         return;
-    const auto work = [runs = m_runs, range, reads = range != m_range, style = videoStyle()] {
+    const auto work = [runs = m_runs, range, reads = range != m_range, style = videoStyle(),
+                          look = m_presentedLook] {
         Prepared prepared{.runs = runs};
         try {
             if (reads)
                 readAnimatedSteps(prepared.runs, range.first - 1, range.second - 1);
-            const StageAnimation video = previewAnimation(prepared.runs, style);
+            readAnimatedResult(prepared.runs, style.presented);
+            if (style.presented && !look)
+                return prepared;
+            const StageAnimation video = previewAnimation(prepared.runs, style, look);
             prepared.frames = video.frames();
             if (video.frames() > 0) // within the first step
                 prepared.preview
                     = video.frame(video.frames() / (range.second - range.first + 1) / 2);
+        } catch (const ScenarioError& error) {
+            prepared.error = QString::fromStdString(error.faults().front().sentence);
         } catch (const std::exception& error) {
             prepared.error = QString::fromUtf8(error.what());
         }
@@ -151,8 +176,14 @@ void VideoExportForm::prepare() {
         m_preparing = false;
         if (generation != m_generation)
             return prepare();
+        if (m_runs.back().result != prepared.runs.back().result)
+            m_presentedLook.reset();
         m_runs = prepared.runs;
         m_range = prepared.error.isEmpty() ? range : std::pair(0, 0);
+        if (!m_presentedLook && prepared.error.isEmpty()) { // charts need this thread
+            m_presentedLook = lookOf(m_runs, videoStyle());
+            m_outdated = m_outdated || m_presentedLook;
+        }
         m_outdated ? prepare() : onPrepared(prepared);
     });
 }
@@ -165,7 +196,9 @@ void VideoExportForm::onPrepared(const Prepared& prepared) {
     if (prepared.frames == 0)
         return setStatus(tr("No messages are loaded for these steps."), false);
     if (m_slides)
-        return setStatus(tr("Slides in the PDF, one per hop: %1").arg(prepared.frames));
+        return setStatus((m_presented->isChecked() ? tr("Slides in the PDF: %1")
+                                                   : tr("Slides in the PDF, one per hop: %1"))
+                             .arg(prepared.frames));
     LensSettings lens;
     lens.factor = m_speed->value();
     double seconds = 0;
@@ -196,8 +229,7 @@ void VideoExportForm::resizeEvent(QResizeEvent* event) {
 
 void VideoExportForm::choosePath() {
     if (m_slides)
-        return askForPath(
-            tr("Save slides"), {tr("Slides, one per hop (*.pdf)")}, QStringLiteral("slides"));
+        return askForPath(tr("Save slides"), {tr("Slides (*.pdf)")}, QStringLiteral("slides"));
     QStringList filters;
     if (animationEndings().contains(QStringLiteral("mp4")))
         filters << tr("Video (*.mp4)") << tr("Animated GIF (*.gif)");
@@ -209,13 +241,14 @@ void VideoExportForm::write(const QString& path) {
     AnimationStyle style = videoStyle();
     style.stopsOnly = m_slides || path.endsWith(QStringLiteral(".pdf"), Qt::CaseInsensitive);
     const auto work = [runs = m_runs, first = m_from->value() - 1, last = m_to->value() - 1, style,
-                          path](const WritingBox::GoesOn& goesOn) mutable {
+                          look = m_presentedLook, path](const WritingBox::GoesOn& goesOn) mutable {
         try {
             readAnimatedSteps(runs, first, last);
+            readAnimatedResult(runs, false);
         } catch (const std::exception& error) {
             return QString::fromUtf8(error.what());
         }
-        const StageAnimation video = animationOf(runs, style);
+        const StageAnimation video = animationOf(runs, style, look);
         return writeAnimation(video, path, [&](qsizetype frames) {
             return goesOn(double(frames) / double(std::max<qsizetype>(1, video.frames())));
         });

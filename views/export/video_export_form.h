@@ -28,7 +28,7 @@ class VideoExportForm : public ExportForm {
     Q_OBJECT
 public:
     /// The steps are those of the first of `runs`, which all have steps. Of `initial`, it takes the
-    /// speed, the theme, and whether to make slides.
+    /// speed, the theme, the look, and whether to make slides.
     VideoExportForm(
         WritingBox& box, const std::vector<DisplayedRun>& runs, const AnimationStyle& initial);
 
@@ -61,7 +61,9 @@ private:
     std::pair<int, int> m_wantedRange{0, 0}; ///< as typed, or else as the form opened
     int m_generation = 0; ///< of m_runs
     bool m_preparing = false, m_outdated = false; ///< an option has changed meanwhile
+    std::shared_ptr<const PresentedLook> m_presentedLook; ///< null while it is out of date
     QImage m_frame;
+    QCheckBox* m_presented = nullptr;
     QCheckBox* m_timeline = nullptr;
     QLabel* m_preview = nullptr;
     QSpinBox* m_from = nullptr;

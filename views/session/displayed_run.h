@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/answer/setup_answer.h"
 #include "engine/record/step_window.h"
 #include "engine/scenario/scenario.h"
 #include "views/portable/moment/round_slice.h"
@@ -30,6 +31,8 @@ struct DisplayedRun {
     Scenario scenario; ///< as the run began, or the one that has not run
     std::optional<StepRange> timelineSteps; ///< of a timeline on screen
     const ContributionRows* contributions = nullptr; ///< if the view has that panel
+    /// The headline's, for the phase on screen; of several runs, the last one has it.
+    std::optional<SetupAnswer> answer;
 
     bool hasSteps() const { return lastStep >= firstStep; }
     /// The phase of the step on screen; without such a step, the last phase.

@@ -32,11 +32,6 @@ QString wordingOf(QString text) {
     return text.remove(quantity);
 }
 
-QString withoutBreaksBeforeUnits(QString text) {
-    static const QRegularExpression spaceBeforeUnit(QStringLiteral("(?<=\\d) (?=%|[mµ]?s\\b)"));
-    return text.replace(spaceBeforeUnit, QString(QChar::Nbsp));
-}
-
 /// With a margin, because a painter rounds the widths of letters differently.
 int wrappedHeight(const QString& text, const QFont& font, int width) {
     width -= font.pixelSize() / 2;
@@ -46,6 +41,30 @@ int wrappedHeight(const QString& text, const QFont& font, int width) {
 }
 
 } // namespace
+
+QString withoutBreaksBeforeUnits(QString text) {
+    static const QRegularExpression spaceBeforeUnit(QStringLiteral("(?<=\\d) (?=%|[mµ]?s\\b)"));
+    return text.replace(spaceBeforeUnit, QString(QChar::Nbsp));
+}
+
+std::vector<HeadlineName> namesInHeadline(const SetupAnswer& answer) {
+    std::vector<HeadlineName> names;
+    if (!answer.own.name.isEmpty() && answer.headline().startsWith(answer.own.name))
+        names.push_back({0, int(answer.own.name.size()), answer.own.colour});
+    if (answer.factor && answer.baseline)
+        names.push_back(
+            {int(answer.lead.size()), int(answer.baseline->name.size()), answer.baseline->colour});
+    return names;
+}
+
+QString briefExplanation(const SetupAnswer& answer) {
+    const qsizetype details = answer.cause.endsWith(answer.details) ? answer.details.size() : 0;
+    return (answer.cause.chopped(details) + u' ' + answer.hint.condition).simplified();
+}
+
+QColor priceColour(bool isDark) {
+    return QColor::fromRgb(isDark ? 0x8EC5FF : 0x0B57A4);
+}
 
 class Headline::LinkButton : public QAbstractButton {
 public:
@@ -70,7 +89,7 @@ protected:
         const bool isDark = m_headline.palette().color(QPalette::WindowText).lightness() > 128;
         QPainter painter(this);
         painter.setFont(font);
-        painter.setPen(QColor(isDark ? 0x8EC5FF : 0x0B57A4));
+        painter.setPen(priceColour(isDark));
         painter.drawText(rect(), headlineFlags, withoutBreaksBeforeUnits(text()));
     }
 
@@ -160,12 +179,9 @@ void Headline::setAnswer(const SetupAnswer& answer, bool offersBaselines, bool i
         lead += list + answer.leadEnd;
         m_baselines->setAccessibleName(answer.factor ? tr("Baseline: %1").arg(label) : label);
     }
-    m_names.clear();
-    if (!answer.own.name.isEmpty() && result.startsWith(answer.own.name))
-        m_names.push_back({0, int(answer.own.name.size()), answer.own.colour});
-    if (answer.factor && answer.baseline)
-        m_names.push_back({int(answer.lead.size()),
-            std::max(m_listLength, int(answer.baseline->name.size())), answer.baseline->colour});
+    m_names = namesInHeadline(answer);
+    if (answer.factor && answer.baseline) // with the list's arrow
+        m_names.back().length = std::max(m_listLength, m_names.back().length);
     m_baselines->setVisible(m_listLength > 0);
     lead = withoutBreaksBeforeUnits(lead);
     const QString omitted = isBrief && !result.isEmpty() && answer.cause.endsWith(answer.details)
@@ -182,8 +198,9 @@ void Headline::setAnswer(const SetupAnswer& answer, bool offersBaselines, bool i
     m_lead = lead;
     m_below = result.isEmpty()
         ? QString()
-        : withoutBreaksBeforeUnits(
-            (answer.cause.chopped(omitted.size()) + u' ' + answer.hint.condition).simplified());
+        : withoutBreaksBeforeUnits(isBrief
+                ? briefExplanation(answer)
+                : (answer.cause + u' ' + answer.hint.condition).simplified());
     m_offerButton->setLink(m_offer ? m_offer->text : QString(), true);
     m_price->setLink(price, answer.price.isOffer);
     m_price->setToolTip(answer.price.explanation);

@@ -15,6 +15,17 @@ class QTextLayout;
 
 namespace ringside {
 
+/// The name of a setup in an answer's headline.
+struct HeadlineName {
+    int start, length;
+    SetupColour colour;
+};
+std::vector<HeadlineName> namesInHeadline(const SetupAnswer&);
+/// The cause without its details, and then when the technique wins.
+QString briefExplanation(const SetupAnswer&);
+QColor priceColour(bool isDark);
+QString withoutBreaksBeforeUnits(QString text);
+
 /// A result in large type with a sentence below it, or else only a sentence, in the largest font at
 /// which it fits. It has the height of two lines, and grows rather than cut a longer text.
 class Headline : public QWidget {
@@ -101,11 +112,7 @@ private:
     int m_tagLength = 0; ///< of its beginning in small type
     bool m_large = false, m_reserves = false;
     int m_sentenceSize;
-    struct Name {
-        int start, length;
-        SetupColour colour;
-    };
-    std::vector<Name> m_names; ///< in the lead
+    std::vector<HeadlineName> m_names; ///< in the lead
     std::function<QColor(const SetupColour&)> m_colourOf;
     int m_cornerWidth = 0, m_largestSize = 0;
     QColor m_colour;

@@ -197,17 +197,23 @@ void Exports::followDisplay() {
     if (!m_dialog || m_dialog->isChoosingFile()) // the file gets what the preview showed
         return;
     QStringList runs, finishedFiles;
+    QString answer;
     for (const DisplayedRun& run : m_bench.displayed()) {
         if (run.hasSteps())
             runs << run.recordPath + u'\n' + run.name;
         finishedFiles << run.file;
+        if (run.answer)
+            answer = run.answer->headline() + run.answer->price.text;
     }
     const bool otherTab = std::exchange(m_tab, m_bench.tabs->current()) != m_bench.tabs->current();
     const bool otherRuns = std::exchange(m_runs, runs) != runs || otherTab;
     const bool otherFiles = std::exchange(m_finishedFiles, finishedFiles) != finishedFiles;
+    // The time of a run in progress may change with every step.
+    const bool otherAnswer
+        = !m_bench.session.isGrowing() && std::exchange(m_answer, answer) != answer;
     // A chart that changed with every step of a run could not be edited.
     const bool otherData = m_hasNewData && m_tab == Tab::Run && !m_bench.session.isGrowing();
-    if (!otherRuns && !otherFiles && !otherData)
+    if (!otherRuns && !otherFiles && !otherData && !otherAnswer)
         return;
     using enum ExportKind;
     if (otherTab) {
@@ -221,10 +227,11 @@ void Exports::followDisplay() {
         form->setCharts(m_offered);
     if (auto* form = qobject_cast<DataExportForm*>(m_dialog->form(Data)))
         fill(form);
+    for (const ExportKind kind : {Video, Slides})
+        if (auto* form = qobject_cast<VideoExportForm*>(m_dialog->form(kind));
+            form && (otherRuns || otherFiles || otherAnswer))
+            form->setRuns(m_bench.displayed());
     if (otherRuns || otherFiles) {
-        for (const ExportKind kind : {Video, Slides})
-            if (auto* form = qobject_cast<VideoExportForm*>(m_dialog->form(kind)))
-                form->setRuns(m_bench.displayed());
         if (auto* form = qobject_cast<PageExportForm*>(m_dialog->form(Page)))
             fill(form);
     }
@@ -268,7 +275,8 @@ ExportForm* Exports::createForm(ExportKind kind, WritingBox& box) {
     return new VideoExportForm(box, m_bench.displayed(),
         {.speed = m_bench.tabs->current() == Tab::Run ? m_bench.player->speed() : 1,
             .dark = m_bench.appearance.theme().dark,
-            .stopsOnly = kind == ExportKind::Slides});
+            .stopsOnly = kind == ExportKind::Slides,
+            .presented = true});
 }
 
 ExportForm* Exports::createChartForm(WritingBox& box) {

@@ -48,6 +48,7 @@ private:
     Tab m_tab = Tab::Run;
     std::vector<ExportableChart> m_ofWhatIf; ///< stay on offer after Run has left that tab
     QStringList m_runs, m_finishedFiles; ///< that the forms show
+    QString m_answer; ///< the headline and the price that the forms have
     QPointer<ExportDialog> m_dialog;
 };
 

@@ -57,6 +57,8 @@ RunPage::RunPage(Workbench& bench)
         DisplayedRun run = m_bench.shownRun();
         run.timelineSteps = m_timeline->shownSteps();
         run.contributions = &m_workers->contributions();
+        if (!m_bench.results.isAnswerPending() && m_bench.results.showsRun())
+            run.answer = withKnownPrice(m_bench.results.answer(), m_bench.results.price());
         return std::vector{run};
     };
 }

@@ -1,0 +1,137 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "views/export/presented_result.h"
+
+#include "engine/answer/price.h"
+#include "engine/answer/run_answer.h"
+#include "engine/answer/simulated_result.h"
+#include "engine/compare/compared_run.h"
+#include "engine/scenario/workload.h"
+#include "views/charts/memory_purpose_figure.h"
+#include "views/charts/progress_figure.h"
+#include "views/charts/run_selection.h"
+#include "views/charts/run_tally.h"
+#include "views/charts/step_bars_model.h"
+#include "views/portable/moment/scene_context.h"
+
+#include <algorithm>
+
+namespace ringside {
+
+namespace {
+
+/// As the Run tab chooses by default.
+std::optional<StepBars> barsOfAnswer(const SetupAnswer& answer, const RunStore& store, Step step) {
+    const std::optional<RunRow>& run = store.run();
+    if (!answer.factor || !answer.baseline || store.phases()[store.phaseOf(step)].isDisrupted()
+        || (run && run->kind == RunKind::Measured)
+        || !supports(answer.own.scenario, Capability::BuiltInMessages)
+        || prefersWorkerRows(answer.own.scenario) || prefersWorkerRows(answer.baseline->scenario))
+        return std::nullopt;
+    const std::optional<ModelInput> own = simulationInput(answer.own.scenario),
+                                    other = simulationInput(answer.baseline->scenario);
+    if (!own || !other)
+        return std::nullopt;
+    StepBars bars = simulateStepBars({affordableBarInput(*other), affordableBarInput(*own)});
+    takeHeadline(bars, answer, own->samples);
+    return bars;
+}
+
+WorkerWaits::Values waitsOfAnswer(
+    const SetupAnswer& answer, const RunStore& store, const RunTotals& totals, Step step) {
+    const std::size_t phase = store.phaseOf(step);
+    const std::optional<AnswerSide>& baseline = answer.baseline;
+    const std::optional<ModelInput> input
+        = baseline ? waitsBaselineInput(store.phases()[phase], baseline->scenario) : std::nullopt;
+    return WorkerWaits::ofPhase(store, totals, phase, baseline ? baseline->name : QString(),
+        input ? waitsPerSample(*input, {}) : std::vector<double>());
+}
+
+/// A transformer's throughput needs many simulations, so its chart is that of the memory, unless
+/// the picture already shows that.
+std::optional<Figure> chartOfAnswer(const SetupAnswer& answer, const RunStore& store, Step step) {
+    const Scenario& setup = answer.own.scenario;
+    if (chartInfo(ChartKind::Progress).appliesTo(setup)) {
+        Figure figure = progressOfRun(store, answer, step);
+        compactProgress(figure);
+        return figure;
+    }
+    if (!supports(setup, Capability::GpuCosts) || !answer.baseline
+        || showsMemory(setup, {.baseline = answer.baseline->scenario}))
+        return std::nullopt;
+    return layoutMemoryFigure({answer.baseline->scenario}, setup);
+}
+
+void addPanelAndChart(PresentedResult& result, const std::string& file, Step step) {
+    RunReader reader(file);
+    RunStore store(1);
+    store.begin(reader.scenario());
+    store.setHead(reader.scenario(), reader.host());
+    RunTally tally(reader.scenario(), reader.host());
+    result.contributions.begin(reader.scenario());
+    readBatches(reader, [&](const RunBatch& batch) {
+        store.append(batch);
+        tally.add(batch);
+        result.contributions.add(batch);
+    });
+    const SetupAnswer& answer = result.answer;
+    result.bars = barsOfAnswer(answer, store, step);
+    result.waits = waitsOfAnswer(answer, store, tally.totals(), step);
+    result.hasPanel = result.bars
+        || (result.waits.elapsed > 0
+            && (!supports(answer.own.scenario, Capability::GpuCosts) || result.waits.isNotable()));
+    if (std::optional<Figure> chart = chartOfAnswer(answer, store, step);
+        chart && !chart->isEmpty())
+        result.charts.push_back(*std::move(chart));
+}
+
+/// The first two that Compare offers and that have data.
+void addJointCharts(
+    PresentedResult& result, const std::vector<std::string>& files, const QStringList& names) {
+    RunSelection runs(files, names.contains(QString()) ? QStringList() : names);
+    std::vector<Scenario> scenarios;
+    scenarios.reserve(files.size());
+    for (const std::string& file : files)
+        scenarios.push_back(RunReader(file, RowsRead::AllButMessages).scenario());
+    for (const OfferedChart& chart : offeredCharts(scenarios))
+        if (result.charts.size() < 2 && chartInfo(chart.kind).scope != ChartScope::OneStep)
+            if (Figure figure = runs.figure(chart.kind, {.clock = chart.clock});
+                !figure.isEmpty()) {
+                figure.title = chart.title();
+                result.charts.push_back(std::move(figure));
+            }
+}
+
+} // namespace
+
+PhaseAnswer readPhaseAnswer(const std::vector<std::string>& files, Time moment) {
+    ComparedRun run = readComparedRun(files.back());
+    while (run.phaseIndex > 0 && run.phases[run.phaseIndex].begin > moment)
+        --run.phaseIndex;
+    std::optional<ComparedRun> first;
+    if (files.size() > 1)
+        first = readComparedRun(files.front());
+    PhaseAnswer found{runAnswer(run, first ? &*first : nullptr)};
+    const ComparedPhase* phase = run.phase();
+    if (phase) {
+        found.from = phase->begin;
+        found.until = phase->end.value_or(Time::max());
+    }
+    SetupAnswer& answer = found.answer;
+    if (answer.baseline && (!phase || phase->disruptions.empty())
+        && supports(answer.own.scenario, Capability::BuiltInMessages)
+        && supports(answer.baseline->scenario, Capability::BuiltInMessages))
+        answer.price = {planPrice(answer.baseline->scenario, answer.own.scenario).text};
+    return found;
+}
+
+PresentedResult readPresentedResult(const std::vector<std::string>& files, const QStringList& names,
+    const SetupAnswer& answer, Step step) {
+    PresentedResult result{answer};
+    if (files.size() > 1)
+        addJointCharts(result, files, names);
+    else if (answer.own.fits)
+        addPanelAndChart(result, files.front(), step);
+    return result;
+}
+
+} // namespace ringside

@@ -1,0 +1,45 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "engine/answer/setup_answer.h"
+#include "views/charts/worker_waits.h"
+#include "views/figure/figure.h"
+#include "views/portable/moment/contribution_rows.h"
+#include "views/portable/scene/step_bars.h"
+
+#include <optional>
+#include <string>
+#include <vector>
+
+namespace ringside {
+
+/// An answer, and the part of its run's cluster time that it is about.
+struct PhaseAnswer {
+    SetupAnswer answer;
+    Time from = {}, until = Time::max();
+
+    bool covers(Time moment) const { return from <= moment && moment <= until; }
+};
+
+/// Of the last of the files, for its phase at `moment`: against the first file if there are
+/// several, and else against its stored baseline. It has the price only as far as that needs no
+/// training. Blocks. Throws FileError.
+PhaseAnswer readPhaseAnswer(const std::vector<std::string>& files, Time moment);
+
+/// What the presented Run or Compare tab shows besides the animation.
+struct PresentedResult {
+    SetupAnswer answer;
+    /// One run has a panel with the bars or, without them, with the rows of its waits.
+    bool hasPanel = false;
+    std::optional<StepBars> bars;
+    WorkerWaits::Values waits;
+    ContributionRows contributions;
+    std::vector<Figure> charts; ///< at most one for one run, and two for several
+};
+
+/// `step` chooses the phase. `names` are those of several runs, or empty. Blocks, on any thread.
+/// Throws FileError.
+PresentedResult readPresentedResult(
+    const std::vector<std::string>& files, const QStringList& names, const SetupAnswer&, Step step);
+
+} // namespace ringside
