@@ -87,7 +87,7 @@ function showQuestion(name) {
   });
   if (chart && question.kind !== 'curve') words.insertBefore(words.querySelector('.chart'), field.nextSibling);
   if (isAnswered) return showVerdict(act, field);
-  if (last) showCompared(act, name);
+  if (last && act.tries) addTries(act.tries, name);
   if (!last) add(words, 'p', say['then-run'], { class: 'quiet' });
   ways(last ? say.answer : say.commit, () => {
     if (answer === undefined) return notice(say['answer-first']);
@@ -177,13 +177,9 @@ function showFlip(act) {
   texts(act.texts);
   present(act.picture);
   const showPair = pairPlace(act.pair);
-  showCompared(act, 'Flip', showPair);
+  if (act.tries) addTries(act.tries, 'Flip', showPair);
+  else if (act.chart) chartPlace({ ...act.chart, apart: true }, act.chart.columns.map(() => null), false);
   ways(say.next);
-}
-/** The runs that an act compares, with its settings to try if it has any. */
-function showCompared({ tries, chart }, name, showPair) {
-  if (tries) addTries(tries, name, showPair);
-  else if (chart) chartPlace({ ...chart, apart: true }, chart.columns.map(() => null), false);
 }
 
 /**

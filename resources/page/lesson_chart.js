@@ -46,7 +46,7 @@ function answerChart(chart, own, over, width, height) {
     const half = widthOf(text, size, false) / 2;
     pen.text(text, clamp(x(i), half, width - half), area.bottom + 13 + 14 * (row + i % levels * lines), size, colour.text, false, 'center');
   }));
-  columns.forEach((column, i) => { if (chart.apart && column.known === null) pen.text(say.never, x(i), area.top, 12, colour.text, true, 'center'); });
+  columns.forEach((column, i) => { if (chart.apart && column.known === null) pen.text(column.withheld ? '?' : say.never, x(i), area.top, 12, colour.text, true, 'center'); });
   const known = columns.map(column => column.known), results = columns.map(column => over ? column.result : null);
   const series = [[known, colour.hue, '6 4'], [own, colour.secondary, '2 3'], [results, colour.hue, '']];
   for (const [values, ink, dash] of series) for (let i = 1; i < columns.length && !chart.apart; ++i) {
@@ -79,7 +79,7 @@ function answerChart(chart, own, over, width, height) {
 function spoken({ title, columns, unit, apart }, own, over) {
   const parts = [];
   columns.forEach((column, i) => {
-    if (column.known !== null || apart) parts.push(`${column.label}: ${amount(column.known, unit)}`);
+    if (column.known !== null || apart) parts.push(`${column.label}: ${column.withheld ? '?' : amount(column.known, unit)}`);
     if (own[i] !== null && own[i] !== undefined) parts.push(`${column.label}, ${say.you}: ${amount(own[i], unit)}`);
     if (over && column.result !== null) parts.push(`${column.label}, ${say['the-run']}: ${amount(column.result, unit)}`);
   });

@@ -179,7 +179,7 @@ private slots:
     }
 
     void everyPageShowsTheRunOfTheWindow_data() {
-        addLessonRows({"one-slow-worker", "does-it-fit"});
+        addLessonRows({"one-slow-worker", "three-ways", "does-it-fit"});
     }
     /// The window gets the picture of each page from PreparedLesson::picture().
     void everyPageShowsTheRunOfTheWindow() {
@@ -209,6 +209,9 @@ private slots:
         QVERIFY(shows(3, prepared.picture(Act::Why)));
         QVERIFY(shows(4, prepared.picture(Act::Flip)));
         QVERIFY(shows(5, prepared.picture(Act::Transfer)));
+        QVERIFY(!browser.value("document.querySelector('#words .chart')?.textContent")
+                     .toString()
+                     .contains("never")); // of a value that is the answer
         browser.value("ringside.given.Transfer = ringside.mine.acts.Transfer.question.right");
         QVERIFY(shows(5, prepared.picture(Act::Transfer, true)));
         QCOMPARE(browser.value("document.querySelectorAll('#words .chart').length").toInt(),

@@ -27,7 +27,7 @@ nlohmann::json chartJson(
         columns.push_back(
             {{"label", column.label.toStdString()}, {"known", numberOrNull(column.known)},
                 {"result", i < results.size() ? numberOrNull(results[i]) : nullptr},
-                {"drawn", column.drawn}});
+                {"drawn", column.drawn}, {"withheld", !column.known}});
     }
     for (const AnswerOption& option : picture.options)
         options.push_back(option.value);

@@ -171,8 +171,8 @@ Json lessonWords(PreparedLesson& lesson, PlayedRuns& runs, TryResults results) {
         Json json = actJson(lesson, act);
         if (const auto& question = lesson.lesson().act(act).question)
             json["question"] = questionJson(lesson, *question);
-        if (act == Act::Flip || act == Act::Transfer)
-            json["chart"] = comparedChart(ComparedRuns(lesson, act, act == Act::Flip));
+        if (act == Act::Flip)
+            json["chart"] = comparedChart(ComparedRuns(lesson, act, true));
         if (const auto& question = lesson.lesson().act(act).question;
             question && act == Act::Transfer)
             json["answered"] = answeredJson(lesson, *question);
