@@ -29,9 +29,9 @@ struct AnimatedRun {
     std::vector<RoundSlice> slices;
 
     /// Of the last run. A screen may know it better than the file, and with its price.
-    std::optional<PhaseAnswer> answer = {};
+    std::optional<PhaseAnswer> answer;
     /// Of the last run; see readAnimatedResult().
-    std::shared_ptr<const PresentedResult> result = {};
+    std::shared_ptr<const PresentedResult> result;
 };
 
 /// Reads all but the steps themselves. Blocks. Throws FileError.

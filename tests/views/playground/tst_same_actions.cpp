@@ -125,7 +125,7 @@ private slots:
                     desktop.setup.request.adapted().scenario, scenarioFromLink(state["link"]));
                 QVERIFY2(own.isEmpty(), told(own));
                 ++compared;
-                if (state["baseline"] == "") // none, or too large for the browser
+                if (state.value("baseline", "").empty()) // none, or too large for the browser
                     continue;
                 const std::optional<Baseline>& baseline = desktop.setup.baseline;
                 const QString other = !baseline ? "no baseline"

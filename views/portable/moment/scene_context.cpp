@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/portable/moment/scene_context.h"
 
+#include "engine/scenario/architectures.h"
 #include "engine/scenario/transformer/transformer_memory.h"
 #include "engine/scenario/validation/split_validation.h"
 #include "engine/scenario/workload.h"

@@ -17,6 +17,7 @@ struct SceneContext {
     bool hidesResults = false; ///< before a lesson's vote
 
     const Scenario& setupOf(const Scenario& run) const { return setup ? *setup : run; }
+    const Scenario& setupOf(const Scenario&&) const = delete;
     bool operator==(const SceneContext&) const = default;
 };
 
