@@ -22553,9 +22553,6 @@ bei %2</translation>
         <source>Simulating one step …</source>
         <translation>Ein Schritt wird simuliert …</translation>
     </message>
-</context>
-<context>
-    <name>ringside::WorkerWaits</name>
     <message>
         <source>frozen</source>
         <translation>eingefroren</translation>

@@ -2,6 +2,7 @@
 #include "engine/answer/run_answer.h"
 
 #include "engine/answer/difference.h"
+#include "engine/answer/price.h"
 #include "engine/answer/run_baseline.h"
 #include "engine/answer/win_hint.h"
 #include "engine/compare/compared_run.h"
@@ -162,6 +163,14 @@ SetupAnswer runAnswer(
         answer.details.clear();
     }
     return answer;
+}
+
+PriceLine priceWithoutTraining(const ComparedRun& run, const SetupAnswer& answer) {
+    if (!answer.baseline || (run.phase() && !run.phase()->disruptions.empty())
+        || !supports(answer.own.scenario, Capability::BuiltInMessages)
+        || !supports(answer.baseline->scenario, Capability::BuiltInMessages))
+        return {};
+    return {planPrice(answer.baseline->scenario, answer.own.scenario).text};
 }
 
 QString standaloneHeadline(const SetupAnswer& answer) {

@@ -17,6 +17,9 @@ struct ComparedRun;
 SetupAnswer runAnswer(const ComparedRun& run, const ComparedRun* first = nullptr,
     const AnswerEstimator& estimate = directAnswerEstimator());
 
+/// The memory, or that the weight updates differ. `answer` is that of the run.
+PriceLine priceWithoutTraining(const ComparedRun&, const SetupAnswer& answer);
+
 /// The headline for an output without the GUI's list of baselines, so it names one that gives no
 /// factor too.
 QString standaloneHeadline(const SetupAnswer&);

@@ -2,11 +2,11 @@
 #include "views/charts/answer_model.h"
 
 #include "engine/answer/difference.h"
+#include "engine/answer/short_simulation.h"
 #include "engine/answer/simulated_result.h"
 #include "engine/answer/win_hint.h"
 #include "engine/setup/adjusted_setup.h"
 #include "views/scenario/background_estimates.h"
-#include "views/session/short_simulation.h"
 
 #include <utility>
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/charts/chart_catalog.h"
 
+#include "engine/answer/short_simulation.h"
 #include "engine/answer/what_if_result.h"
 #include "engine/scenario/architectures.h"
 #include "engine/scenario/equivalence.h"
@@ -28,7 +29,6 @@
 #include "views/figure/figure_groups.h"
 #include "views/portable/moment/run_store.h"
 #include "views/session/measurements.h"
-#include "views/session/short_simulation.h"
 
 #include <QCoreApplication>
 

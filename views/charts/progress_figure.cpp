@@ -1,15 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/charts/progress_figure.h"
 
-#include "engine/answer/simulated_result.h"
-#include "engine/scenario/equivalence.h"
-#include "engine/scenario/workload.h"
-#include "engine/setup/result_names.h"
 #include "engine/words/catalog_words.h"
 #include "engine/words/number_text.h"
 #include "views/charts/live_epoch.h"
 #include "views/charts/run_figures.h"
 #include "views/charts/run_results.h"
+#include "views/portable/figure/epoch_lines.h"
 
 #include <QCoreApplication>
 
@@ -24,12 +21,6 @@ struct ProgressText {
     Q_DECLARE_TR_FUNCTIONS(ProgressFigure)
 };
 
-/// The model's seconds per epoch.
-struct ProgressLines {
-    std::optional<double> own, other;
-    std::optional<Scenario> baseline; ///< of `other`
-};
-
 class ProgressChart {
 public:
     ProgressChart(const RunStore& store, const EpochProgress& progress, const Scenario& setup)
@@ -40,29 +31,20 @@ public:
     Figure figure(const ProgressLines& lines) {
         m_figure
             = {.title = chartTitle(ChartKind::Progress), .labelsAtEnds = true, .fixedStyles = true};
-        const std::optional<double> own = lines.own, other = lines.other;
+        const std::optional<double> own = lines.own;
         if (!own && m_store.epochs().empty())
             return {.title = m_figure.title,
                 .emptyText = ProgressText::tr("A run adds a point for each epoch.")};
         setAxes(own.value_or(0));
-        std::vector scenarios{m_setup};
-        if (other && lines.baseline)
-            scenarios.push_back(*lines.baseline);
-        const ResultNames names = nameResults(scenarios, {.style = NameStyle::Brief});
-        if (other)
-            addLine(names.names.back(), *other, colourOfBaseline(m_setup, scenarios.back()), 2);
-        if (own)
-            addLine(!supports(m_setup, Capability::BuiltInMessages) ? ProgressText::tr("built-in")
-                    : m_progress.isDisrupted() ? ProgressText::tr("Without faults")
-                    : other                    ? names.names.front()
-                                               : capital(architectureShortName(m_colour.kind)),
-                *own, m_colour, 2.4);
+        const NamedEpochLines named = namedEpochLines(m_progress, m_setup, lines);
+        for (const EpochLine& line : named.lines)
+            addLine(line);
         addPoints();
-        m_figure.stamps = names.caption;
+        m_figure.stamps = named.caption;
         if (m_store.epochs().empty()) // without points, the line could be taken for a run
             m_figure.legend.push_back(
                 {.word = ProgressText::tr("predicted"), .line = Qt::SolidLine});
-        m_figure.legend.push_back({ProgressText::tr("lines: model, with the time per epoch")});
+        m_figure.legend.push_back({epochLinesNote()});
         return std::move(m_figure);
     }
 
@@ -81,18 +63,16 @@ private:
         m_figure.x.title = ProgressText::tr("Cluster time (s)");
     }
 
-    void addLine(
-        const QString& name, double epochSeconds, const SetupColour& colour, double width) {
-        const QString label = QStringLiteral("%1: %2").arg(name, durationText(epochSeconds));
-        m_figure.series.push_back({.name = label,
-            .endLabel = QStringLiteral("%1: %2").arg(
-                name, ProgressText::tr("%1 each").arg(durationText(epochSeconds))),
-            .architecture = colour.kind,
-            .width = width,
-            .strength = colour.isFaint ? SetupColour::faintStrength : 1,
-            .points = {m_progress.start(),
-                m_progress.lineEnd(epochSeconds, {m_figure.x.high, m_figure.y.high})},
-            .variant = colour.variant});
+    void addLine(const EpochLine& line) {
+        m_figure.series.push_back(
+            {.name = QStringLiteral("%1: %2").arg(line.name, durationText(line.seconds)),
+                .endLabel = QStringLiteral("%1: %2").arg(line.name, line.timeText()),
+                .architecture = line.colour.kind,
+                .width = line.isBaseline ? 2 : 2.4,
+                .strength = line.colour.isFaint ? SetupColour::faintStrength : 1,
+                .points = {m_progress.start(),
+                    m_progress.lineEnd(line.seconds, {m_figure.x.high, m_figure.y.high})},
+                .variant = line.colour.variant});
     }
 
     void addPoints() {
@@ -111,7 +91,7 @@ private:
             .marker = Marker::Circle,
             .points = decimated(points, maxPoints),
             .variant = m_colour.variant});
-        m_figure.legend.push_back({ProgressText::tr("points: %1").arg(runKindText(run->kind))});
+        m_figure.legend.push_back({epochPointsNote(run->kind)});
     }
 
     const RunStore& m_store;
@@ -124,21 +104,6 @@ private:
 std::optional<double> settledSeconds(const std::optional<Forecast>& known) {
     return known && !known->simulating && known->epochSeconds > 0
         ? std::optional(known->epochSeconds)
-        : std::nullopt;
-}
-
-/// Whether the headline's time is the model's, and not that of the run.
-bool isHeadlineModelled(
-    const RunStore& store, const EpochProgress& progress, const Scenario& setup) {
-    const std::optional<RunRow>& run = store.run();
-    return !progress.isDisrupted() && !(run && run->hasShapedLinks()) && simulationInput(setup);
-}
-
-/// None if the baseline has no line.
-std::optional<ModelInput> baselineLineInput(
-    const EpochProgress& progress, const Scenario& setup, const Scenario& baseline) {
-    return !progress.isDisrupted() && hasStatedTimes(setup) && doSameWork(setup, baseline)
-        ? simulationInput(baseline)
         : std::nullopt;
 }
 
@@ -190,14 +155,8 @@ std::optional<Figure> progressOfSetups(RunResults& results, const ChartChoice&) 
 
 Figure progressOfRun(const RunStore& store, const SetupAnswer& answer, std::optional<Step> step) {
     const EpochProgress progress(store, step);
-    const Scenario& setup = answer.own.scenario;
-    ProgressLines lines;
-    if (isHeadlineModelled(store, progress, setup))
-        lines.own = answer.own.value;
-    if (lines.own && answer.baseline
-        && baselineLineInput(progress, setup, answer.baseline->scenario))
-        lines = {lines.own, answer.baseline->value, answer.baseline->scenario};
-    return ProgressChart(store, progress, setup).figure(lines);
+    return ProgressChart(store, progress, answer.own.scenario)
+        .figure(linesOfAnswer(store, progress, answer));
 }
 
 void compactProgress(Figure& figure) {

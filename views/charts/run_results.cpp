@@ -2,6 +2,7 @@
 #include "views/charts/run_results.h"
 
 #include "engine/answer/run_baseline.h"
+#include "engine/answer/short_simulation.h"
 #include "engine/answer/simulated_result.h"
 #include "engine/scenario/sample_count.h"
 #include "engine/scenario/workload.h"
@@ -10,7 +11,6 @@
 #include "views/scenario/background_estimates.h"
 #include "views/session/measurements.h"
 #include "views/session/session.h"
-#include "views/session/short_simulation.h"
 
 #include <utility>
 

@@ -1,27 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/charts/step_bars_model.h"
 
-#include "engine/results/simulation_cost.h"
-#include "engine/scenario/architectures.h"
-#include "engine/scenario/cluster/stragglers.h"
 #include "engine/scenario/workload.h"
 #include "views/charts/run_results.h"
-#include "views/session/short_simulation.h"
-
-#include <algorithm>
+#include "views/portable/panel/panel_choice.h"
 
 namespace ringside {
-
-StepBarInput affordableBarInput(const ModelInput& input) {
-    constexpr double maxTransfersPerStep = 6e4;
-    if (transfersPerStep(input.scenario) <= maxTransfersPerStep)
-        return {input, std::nullopt};
-    return {input, shortSimulation(input.scenario).scenario};
-}
-
-bool prefersWorkerRows(const Scenario& scenario) {
-    return isEager(scenario.architecture.kind) || !slowerWorkers(scenario).empty();
-}
 
 StepBarsModel::StepBarsModel(const RunResults& results)
     : m_results(results) {
@@ -31,7 +15,7 @@ StepBarsModel::StepBarsModel(const RunResults& results)
 }
 
 bool StepBarsModel::isPreferred() const {
-    return m_sides && std::ranges::none_of(*m_sides, prefersWorkerRows, &ModelInput::scenario);
+    return m_sides && prefersBars((*m_sides)[0].scenario, (*m_sides)[1].scenario);
 }
 
 std::optional<StepBarsModel::Sides> StepBarsModel::sidesOfHeadline() const {

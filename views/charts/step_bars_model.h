@@ -12,11 +12,6 @@ namespace ringside {
 
 class RunResults;
 
-/// The cluster itself, or a smaller one if that is too large.
-StepBarInput affordableBarInput(const ModelInput&);
-/// The rows of workers say more about eager-SGD and about stragglers.
-bool prefersWorkerRows(const Scenario&);
-
 /// The bars of the headline's pair, which are simulated in the background.
 class StepBarsModel : public QObject {
     Q_OBJECT

@@ -3,6 +3,7 @@
 
 #include "views/charts/step_bars_model.h"
 #include "views/charts/worker_rows.h"
+#include "views/charts/worker_waits.h"
 
 #include <QFrame>
 
@@ -24,7 +25,7 @@ public:
     void setTheme(const Theme& theme);
     /// It exceeds this height only to show three rows.
     void setHeightLimit(int pixels);
-    const WorkerWaits::Values& waits() const { return m_waits.values(); }
+    const WaitRows& waits() const { return m_waits.values(); }
     const ContributionRows& contributions() const { return m_contributions; }
     /// The round of the last column; negative if there are no marks.
     Step lastRound() const;

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/charts/worker_rows.h"
 
-#include "engine/words/number_text.h"
 #include "views/portable/moment/stage_words.h"
 #include "views/portable/moment/typical_step.h"
 #include "views/theme/fill_painter.h"
@@ -10,13 +9,10 @@
 
 #include <QFontInfo>
 #include <QFontMetricsF>
-#include <QLocale>
 #include <QPainter>
 
 #include <algorithm>
 #include <cmath>
-#include <functional>
-#include <tuple>
 
 namespace ringside {
 
@@ -46,11 +42,6 @@ void paintBaselineOutline(QPainter& painter, const QRectF& bar, const Theme& the
     painter.drawRect(QRectF(bar.toRect()).adjusted(0.5, 0.5, -0.5, -0.5));
 }
 
-double medianWait(std::vector<WorkerWait> workers, double WorkerWait::*value) {
-    std::ranges::sort(workers, {}, value);
-    return (workers[workers.size() / 2].*value + workers[(workers.size() - 1) / 2].*value) / 2;
-}
-
 } // namespace
 
 /// The parts of a row whose centre is at y = 0.
@@ -61,8 +52,8 @@ struct WorkerRows::Columns {
     QRectF row, marks, bar;
 };
 
-WorkerRows::WorkerRows(const WorkerWaits::Values& waits, const ContributionRows& contributions,
-    Step lastRound, bool isReplay, const PanelPlace& place)
+WorkerRows::WorkerRows(const WaitRows& waits, const ContributionRows& contributions, Step lastRound,
+    bool isReplay, const PanelPlace& place)
     : m_waits(waits)
     , m_contributions(contributions)
     , m_lastRound(lastRound)
@@ -83,24 +74,11 @@ double WorkerRows::height() const {
 }
 
 std::vector<WorkerWait> WorkerRows::rows() const {
-    std::vector<WorkerWait> shown = m_waits.workers;
-    if (std::ssize(shown) == rowCount())
-        return shown;
-    const WorkerWait median{noRank,
-        m_lastRound < 0 ? tr("median of %1").arg(shown.size()) : tr("median"),
-        medianWait(shown, &WorkerWait::seconds), medianWait(shown, &WorkerWait::baselineSeconds)};
-    const Step round = m_lastRound;
-    const std::optional<RoundMark> usual = mark(noRank, round);
-    const double resolution = std::max(m_waits.elapsed / 20, 1e-12); // or rows would keep changing
-    std::ranges::stable_sort(shown, std::greater(), [&](const WorkerWait& worker) {
-        return std::tuple(!worker.fault.isEmpty(), worker.isStraggler,
-            std::round(std::abs(worker.seconds - median.seconds) / resolution),
-            mark(worker.rank, round) != usual);
+    if (m_lastRound < 0)
+        return m_waits.chosen(rowCount(), {});
+    return m_waits.chosen(rowCount(), [this, usual = mark(noRank, m_lastRound)](Rank worker) {
+        return mark(worker, m_lastRound) != usual;
     });
-    shown.resize(static_cast<std::size_t>(rowCount() - 1));
-    std::ranges::sort(shown, {}, &WorkerWait::rank);
-    shown.push_back(median);
-    return shown;
 }
 
 std::optional<WorkerRows::RoundMark> WorkerRows::mark(Rank worker, Step round) const {
@@ -122,39 +100,10 @@ std::optional<WorkerRows::RoundMark> WorkerRows::mark(Rank worker, Step round) c
     return marks.empty() ? std::nullopt : std::optional(marks[marks.size() / 2]);
 }
 
-/// After the first second, all times have the same unit and precision, so that they can be compared
-/// at a glance.
-QString WorkerRows::waitText(double seconds) const {
-    const double elapsed = m_waits.elapsed;
-    if (elapsed < 1)
-        return durationText(seconds);
-    return QLocale().toString(seconds, 'f',
-               elapsed < 10         ? 2
-                   : elapsed < 1000 ? 1
-                                    : 0)
-        + QStringLiteral(" s");
-}
-
-QStringList WorkerRows::waitHeadings() const {
-    if (m_waits.elapsed <= 0)
-        return {tr("Waiting per worker"), tr("Waited")};
-    const QString elapsed = waitText(m_waits.elapsed);
-    if (m_waits.followsChange)
-        return {tr("Waited in %1 after the change").arg(elapsed), tr("Waited after the change"),
-            tr("Waited")};
-    return {
-        tr("Waited in %1 of training").arg(elapsed), tr("Waited in %1").arg(elapsed), tr("Waited")};
-}
-
 QString WorkerRows::description() const {
-    QStringList lines{waitHeadings().front()};
+    QStringList lines{m_waits.headings().front()};
     for (const WorkerWait& row : rows()) {
-        QString line = QStringLiteral("%1: %2").arg(
-            row.isStraggler ? tr("%1 (straggler)").arg(row.name) : row.name,
-            row.fault.isEmpty() ? waitText(row.seconds) : row.fault);
-        if (!m_waits.baseline.isEmpty())
-            line += QStringLiteral(" (%1)").arg(
-                tr("%1, simulated: %2").arg(m_waits.baseline, waitText(row.baselineSeconds)));
+        QString line = m_waits.description(row);
         if (const auto last = mark(row.rank, m_lastRound);
             last && last->first != Contribution::Pending)
             line += QStringLiteral("; %1: %2")
@@ -205,7 +154,7 @@ void WorkerRows::paintHeadings(QPainter& painter, const Columns& at) const {
             {(m_isReplay ? tr("Replay, up to %1") : tr("Up to %1")).arg(step),
                 tr("Up to %1").arg(step), step});
     }
-    drawFirstFitting(painter, training, waitHeadings());
+    drawFirstFitting(painter, training, m_waits.headings());
     painter.setFont(m_place.font);
 }
 
@@ -239,8 +188,7 @@ void WorkerRows::paintRow(QPainter& painter, const Columns& at, const WorkerWait
     if (baseline.width() >= 2)
         paintBaselineOutline(painter, baseline, m_place.theme);
     painter.setPen(m_place.theme.text);
-    drawFirstFitting(
-        painter, at.row, {row.fault.isEmpty() ? waitText(row.seconds) : row.fault}, Qt::AlignRight);
+    drawFirstFitting(painter, at.row, {m_waits.valueText(row)}, Qt::AlignRight);
 }
 
 void WorkerRows::paintKey(QPainter& painter, const Columns& at) const {
@@ -263,17 +211,8 @@ void WorkerRows::paintKey(QPainter& painter, const Columns& at) const {
     if (m_waits.baseline.isEmpty())
         return;
     free.setLeft(std::max(free.left(), at.bar.left()));
-    const QString& name = m_waits.baseline;
-    const QString longest
-        = tr("up to %1")
-              .arg(waitText(std::ranges::max(m_waits.workers, {}, &WorkerWait::baselineSeconds)
-                                .baselineSeconds));
     painter.setPen(m_place.theme.secondary);
-    if (drawFirstFitting(painter, free.adjusted(1.6 * at.em, 0, 0, 0),
-            {tr("%1, simulated for the same samples: %2").arg(name, longest),
-                tr("%1, same samples: %2").arg(name, longest), tr("%1, same samples").arg(name),
-                name, tr("baseline")})
-        > 0)
+    if (drawFirstFitting(painter, free.adjusted(1.6 * at.em, 0, 0, 0), m_waits.baselineTexts()) > 0)
         paintBaselineOutline(
             painter, {free.left(), at.bar.top(), 1.25 * at.em, at.bar.height()}, m_place.theme);
 }

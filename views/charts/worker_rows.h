@@ -2,8 +2,8 @@
 #pragma once
 
 #include "views/charts/panel_place.h"
-#include "views/charts/worker_waits.h"
 #include "views/portable/moment/contribution_rows.h"
+#include "views/portable/panel/wait_rows.h"
 
 #include <QCoreApplication>
 
@@ -25,8 +25,8 @@ public:
     using RoundMark = std::pair<Contribution, int>;
 
     /// The first two outlive it. `lastRound` is that of the last column, or negative for no marks.
-    WorkerRows(const WorkerWaits::Values& waits, const ContributionRows& contributions,
-        Step lastRound, bool isReplay, const PanelPlace& place);
+    WorkerRows(const WaitRows& waits, const ContributionRows& contributions, Step lastRound,
+        bool isReplay, const PanelPlace& place);
 
     /// It exceeds the place's height only to show three rows.
     double height() const;
@@ -42,15 +42,12 @@ private:
     struct Columns;
 
     int rowCount() const;
-    /// From the longest wording to the shortest.
-    QStringList waitHeadings() const;
-    QString waitText(double seconds) const;
     Columns columns(const std::vector<WorkerWait>& shown) const;
     void paintHeadings(QPainter& painter, const Columns& at) const;
     void paintRow(QPainter& painter, const Columns& at, const WorkerWait& row) const;
     void paintKey(QPainter& painter, const Columns& at) const;
 
-    const WorkerWaits::Values& m_waits;
+    const WaitRows& m_waits;
     const ContributionRows& m_contributions;
     Step m_lastRound;
     bool m_isReplay;

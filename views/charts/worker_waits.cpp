@@ -1,54 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/charts/worker_waits.h"
 
-#include "engine/answer/simulated_result.h"
-#include "engine/prediction/estimator.h"
-#include "engine/simulated/simulate.h"
 #include "views/charts/run_figures.h"
 #include "views/charts/run_results.h"
-#include "views/portable/moment/stage_words.h"
 #include "views/session/session.h"
 
-#include <algorithm>
-#include <cmath>
-#include <functional>
-
 namespace ringside {
-
-std::vector<double> waitsPerSample(
-    const ModelInput& input, const std::function<bool()>& keepGoing) {
-    RunResult result = simulate(withAffordableLength(input.scenario, input.samples),
-        {.causes = false, .keepGoing = keepGoing, .samples = input.samples});
-    result.accounts.resize(static_cast<std::size_t>(input.scenario.cluster.workers));
-    std::int64_t gradients = 0;
-    for (const NodeAccount& account : result.accounts)
-        gradients += account.gradients;
-    std::vector<double> waits;
-    if (const std::int64_t samples = samplesOfGradients(input.scenario, gradients); samples > 0)
-        for (const NodeAccount& account : result.accounts)
-            waits.push_back(account.wait.seconds() / static_cast<double>(samples));
-    return waits;
-}
-
-std::optional<ModelInput> waitsBaselineInput(const Phase& phase, const Scenario& baseline) {
-    if (phase.isDisrupted() || !simulationInput(phase.scenario)
-        || baseline.cluster.workers != phase.scenario.cluster.workers
-        || !isQuickToSimulate(baseline))
-        return std::nullopt;
-    return simulationInput(baseline);
-}
-
-std::vector<double> WorkerWaits::Values::shares() const {
-    std::vector<double> all;
-    for (const WorkerWait& worker : workers)
-        if (elapsed > 0)
-            all.push_back(worker.seconds / elapsed);
-    return all;
-}
-
-bool WorkerWaits::Values::isNotable() const {
-    return std::ranges::any_of(shares(), [](double share) { return share > 0.01; });
-}
 
 WorkerWaits::WorkerWaits(const RunResults& results)
     : m_results(results) {
@@ -63,7 +20,8 @@ void WorkerWaits::refresh() {
     const bool hasRun = m_results.showsRun() && !session.store().empty();
     const RunStore& store = session.store();
     if (!hasRun || !m_results.totals()) {
-        m_values = unknownWaits((hasRun ? store.scenario() : session.scenario()).cluster.workers);
+        m_values
+            = WaitRows::unknown((hasRun ? store.scenario() : session.scenario()).cluster.workers);
         return emit changed();
     }
     const std::size_t phase = store.phaseOf(m_results.step());
@@ -76,47 +34,21 @@ void WorkerWaits::refresh() {
     emit changed();
 }
 
-WorkerWaits::Values WorkerWaits::unknownWaits(int workers) {
-    Values values;
-    for (Rank rank = 0; rank < workers; ++rank)
-        values.workers.push_back({rank, shortName(rank, workers)});
-    return values;
-}
-
-WorkerWaits::Values WorkerWaits::ofPhase(const RunStore& store, const RunTotals& totals,
-    std::size_t index, const QString& baseline, const std::vector<double>& baselineWaits) {
-    Values values = unknownWaits(store.scenario().cluster.workers);
-    const Phase& phase = store.phases()[index];
+WaitRows WorkerWaits::ofPhase(const RunStore& store, const RunTotals& totals, std::size_t index,
+    const QString& baseline, const std::vector<double>& baselineWaits) {
+    const int workers = store.scenario().cluster.workers;
     const FigureBars bars = withoutCauses(waitingFigure(store, &totals, index)).bars;
-    if (bars.rows.size() < std::ssize(values.workers))
-        return values;
-    const std::vector<PhaseSummary>& phases = totals.phases;
-    const double steps = index < phases.size() ? phases[index].steps : 0;
-    const auto samples = static_cast<double>(
-        samplesOfGradients(phase.scenario, std::llround(steps * phase.scenario.cluster.workers)));
-    if (baselineWaits.size() == values.workers.size())
-        values.baseline = baseline;
-    values.elapsed = bars.whole;
-    values.followsChange = index > 0;
-    values.fullBar = bars.whole / 2; // so that short waits look short
-    for (WorkerWait& worker : values.workers) {
-        worker.seconds = bars.parts.back().values[worker.rank];
-        worker.isStraggler = bars.stragglers.contains(static_cast<double>(worker.rank));
-        if (!values.baseline.isEmpty())
-            worker.baselineSeconds = samples * baselineWaits[static_cast<std::size_t>(worker.rank)];
-        for (const Disruption& fault : phase.disruptions)
-            if (fault.node == worker.rank && fault.kind == Disruption::Kind::Frozen)
-                worker.fault = tr("frozen");
-            else if (fault.node == worker.rank && fault.kind == Disruption::Kind::Dead)
-                worker.fault = tr("dead");
-        values.fullBar = std::max({values.fullBar, worker.seconds, worker.baselineSeconds});
+    if (bars.rows.size() < workers)
+        return WaitRows::unknown(workers);
+    WaitTotals waits{.elapsed = bars.whole,
+        .steps = index < totals.phases.size() ? totals.phases[index].steps : 0,
+        .followsChange = index > 0};
+    for (Rank worker = 0; worker < workers; ++worker) {
+        waits.seconds.push_back(bars.parts.back().values[worker]);
+        if (bars.stragglers.contains(static_cast<double>(worker)))
+            waits.stragglers.push_back(worker);
     }
-    // The end of a live phase is unknown, so its bars approach the full width without reaching it.
-    // They do not jump when a long phase ends.
-    constexpr double stepsAtHalfWidth = 50;
-    if ((!store.end() || steps >= stepsAtHalfWidth) && !phase.isDisrupted() && steps > 0)
-        values.fullBar *= 1 + stepsAtHalfWidth / steps;
-    return values;
+    return WaitRows::of(store, store.phases()[index], waits, baseline, baselineWaits);
 }
 
 void WorkerWaits::simulateBaseline(const std::optional<ModelInput>& input) {

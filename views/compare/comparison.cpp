@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/compare/comparison.h"
 
+#include "engine/answer/short_simulation.h"
 #include "engine/prediction/epoch_estimate.h"
 #include "engine/scenario/adaptation/worker_count.h"
 #include "engine/scenario/code/script_trace.h"
@@ -13,7 +14,6 @@
 #include "views/compare/comparison_words.h"
 #include "views/scenario/forecast.h"
 #include "views/scenario/scenario_name.h"
-#include "views/session/short_simulation.h"
 
 #include <algorithm>
 #include <ranges>

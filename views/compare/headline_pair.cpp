@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/compare/headline_pair.h"
 
+#include "engine/answer/short_simulation.h"
 #include "views/charts/run_results.h"
 #include "views/compare/comparison_table.h"
 #include "views/compare/ready_made.h"
 #include "views/session/session.h"
-#include "views/session/short_simulation.h"
 
 #include <QDir>
 

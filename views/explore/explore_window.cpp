@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/explore/explore_window.h"
 
+#include "engine/answer/short_simulation.h"
 #include "engine/scenario/presets/transformer_presets.h"
 #include "engine/scenario/workload.h"
 #include "engine/words/catalog_words.h"
@@ -13,7 +14,6 @@
 #include "views/explore/quantity_slider.h"
 #include "views/explore/what_if_chart.h"
 #include "views/scenario/forecast.h"
-#include "views/session/short_simulation.h"
 #include "views/widgets/screen_room.h"
 
 #include <QStackedWidget>

@@ -1,50 +1,22 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/export/presented_result.h"
 
-#include "engine/answer/price.h"
 #include "engine/answer/run_answer.h"
-#include "engine/answer/simulated_result.h"
 #include "engine/compare/compared_run.h"
 #include "engine/scenario/workload.h"
 #include "views/charts/memory_purpose_figure.h"
 #include "views/charts/progress_figure.h"
 #include "views/charts/run_selection.h"
 #include "views/charts/run_tally.h"
-#include "views/charts/step_bars_model.h"
+#include "views/charts/worker_waits.h"
 #include "views/portable/moment/scene_context.h"
+#include "views/portable/panel/panel_choice.h"
 
 #include <algorithm>
 
 namespace ringside {
 
 namespace {
-
-/// As the Run tab chooses by default.
-std::optional<StepBars> barsOfAnswer(const SetupAnswer& answer, const RunStore& store, Step step) {
-    const std::optional<RunRow>& run = store.run();
-    if (!answer.factor || !answer.baseline || store.phases()[store.phaseOf(step)].isDisrupted()
-        || (run && run->kind == RunKind::Measured)
-        || !supports(answer.own.scenario, Capability::BuiltInMessages)
-        || prefersWorkerRows(answer.own.scenario) || prefersWorkerRows(answer.baseline->scenario))
-        return std::nullopt;
-    const std::optional<ModelInput> own = simulationInput(answer.own.scenario),
-                                    other = simulationInput(answer.baseline->scenario);
-    if (!own || !other)
-        return std::nullopt;
-    StepBars bars = simulateStepBars({affordableBarInput(*other), affordableBarInput(*own)});
-    takeHeadline(bars, answer, own->samples);
-    return bars;
-}
-
-WorkerWaits::Values waitsOfAnswer(
-    const SetupAnswer& answer, const RunStore& store, const RunTotals& totals, Step step) {
-    const std::size_t phase = store.phaseOf(step);
-    const std::optional<AnswerSide>& baseline = answer.baseline;
-    const std::optional<ModelInput> input
-        = baseline ? waitsBaselineInput(store.phases()[phase], baseline->scenario) : std::nullopt;
-    return WorkerWaits::ofPhase(store, totals, phase, baseline ? baseline->name : QString(),
-        input ? waitsPerSample(*input, {}) : std::vector<double>());
-}
 
 /// A transformer's throughput needs many simulations, so its chart is that of the memory, unless
 /// the picture already shows that.
@@ -74,11 +46,13 @@ void addPanelAndChart(PresentedResult& result, const std::string& file, Step ste
         result.contributions.add(batch);
     });
     const SetupAnswer& answer = result.answer;
-    result.bars = barsOfAnswer(answer, store, step);
-    result.waits = waitsOfAnswer(answer, store, tally.totals(), step);
-    result.hasPanel = result.bars
-        || (result.waits.elapsed > 0
-            && (!supports(answer.own.scenario, Capability::GpuCosts) || result.waits.isNotable()));
+    const std::size_t index = store.phaseOf(step);
+    const Phase& phase = store.phases()[index];
+    result.bars = barsOfAnswer(answer, store, phase);
+    result.waits = WorkerWaits::ofPhase(store, tally.totals(), index,
+        answer.baseline ? answer.baseline->name : QString(),
+        result.bars ? std::vector<double>() : baselineWaitsOfAnswer(answer, phase));
+    result.hasPanel = result.bars || showsWaitRows(answer, result.waits);
     if (std::optional<Figure> chart = chartOfAnswer(answer, store, step);
         chart && !chart->isEmpty())
         result.charts.push_back(*std::move(chart));
@@ -116,11 +90,7 @@ PhaseAnswer readPhaseAnswer(const std::vector<std::string>& files, Time moment) 
         found.from = phase->begin;
         found.until = phase->end.value_or(Time::max());
     }
-    SetupAnswer& answer = found.answer;
-    if (answer.baseline && (!phase || phase->disruptions.empty())
-        && supports(answer.own.scenario, Capability::BuiltInMessages)
-        && supports(answer.baseline->scenario, Capability::BuiltInMessages))
-        answer.price = {planPrice(answer.baseline->scenario, answer.own.scenario).text};
+    found.answer.price = priceWithoutTraining(run, found.answer);
     return found;
 }
 

@@ -2,9 +2,9 @@
 #pragma once
 
 #include "engine/answer/setup_answer.h"
-#include "views/charts/worker_waits.h"
 #include "views/figure/figure.h"
 #include "views/portable/moment/contribution_rows.h"
+#include "views/portable/panel/wait_rows.h"
 #include "views/portable/scene/step_bars.h"
 
 #include <optional>
@@ -32,7 +32,7 @@ struct PresentedResult {
     /// One run has a panel with the bars or, without them, with the rows of its waits.
     bool hasPanel = false;
     std::optional<StepBars> bars;
-    WorkerWaits::Values waits;
+    WaitRows waits;
     ContributionRows contributions;
     std::vector<Figure> charts; ///< at most one for one run, and two for several
 };

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/runs/run_queue.h"
 
+#include "engine/answer/short_simulation.h"
 #include "engine/base/export_file.h"
 #include "engine/library/library_entry.h"
 #include "engine/results/code_hash.h"
@@ -9,7 +10,6 @@
 #include "engine/words/change_words.h"
 #include "views/session/run_process.h"
 #include "views/session/session_files.h"
-#include "views/session/short_simulation.h"
 #include "views/widgets/background.h"
 
 #include <QElapsedTimer>

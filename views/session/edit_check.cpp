@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/session/edit_check.h"
 
+#include "engine/answer/short_simulation.h"
 #include "engine/data/dataset.h"
 #include "engine/scenario/adaptation/scenario_request.h"
 #include "engine/words/fault_text.h"
-#include "views/session/short_simulation.h"
 
 #include <QCoreApplication>
 #include <QFileInfo>

@@ -2,13 +2,13 @@
 #include "views/session/session.h"
 
 #include "engine/answer/run_baseline.h"
+#include "engine/answer/short_simulation.h"
 #include "engine/scenario/code/script_trace.h"
 #include "engine/words/change_words.h"
 #include "views/portable/moment/python_presenter.h"
 #include "views/portable/moment/stall.h"
 #include "views/session/run_settings.h"
 #include "views/session/session_files.h"
-#include "views/session/short_simulation.h"
 #include "views/widgets/background.h"
 
 #include <QCoreApplication>

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The part of the session that starts the coordinator, listens to it and ends it.
+#include "engine/answer/short_simulation.h"
 #include "views/session/session.h"
 
 #include "engine/answer/run_baseline.h"
@@ -8,7 +9,6 @@
 #include "engine/scenario/code/script_trace.h"
 #include "engine/scenario/schema/scenario_json.h"
 #include "views/session/session_files.h"
-#include "views/session/short_simulation.h"
 #include "views/widgets/background.h"
 
 #include <QDir>

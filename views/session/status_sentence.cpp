@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/session/status_sentence.h"
 
+#include "engine/answer/short_simulation.h"
 #include "engine/scenario/architectures.h"
 #include "engine/setup/result_names.h"
 #include "engine/words/catalog_words.h"
@@ -10,7 +11,6 @@
 #include "engine/words/verdict_words.h"
 #include "views/portable/moment/stall.h"
 #include "views/session/edit_check.h"
-#include "views/session/short_simulation.h"
 
 #include <QStringList>
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/setup/setup_bar.h"
 
+#include "engine/answer/short_simulation.h"
 #include "engine/scenario/architectures.h"
 #include "engine/scenario/cluster/allreduce_table.h"
 #include "engine/scenario/code/python_code.h"
@@ -19,7 +20,6 @@
 #include "views/scenario/architecture_box.h"
 #include "views/scenario/choice_list.h"
 #include "views/scenario/fixed_width_box.h"
-#include "views/session/short_simulation.h"
 #include "views/widgets/plain_label.h"
 
 #include <QBoxLayout>

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/setup/setup_panel.h"
 
+#include "engine/answer/short_simulation.h"
 #include "engine/scenario/adaptation/scenario_request.h"
 #include "engine/scenario/architectures.h"
 #include "engine/scenario/cluster/compute_times.h"
@@ -15,7 +16,6 @@
 #include "engine/words/setting_label.h"
 #include "engine/words/split_text.h"
 #include "views/portable/whatif/sliders.h"
-#include "views/session/short_simulation.h"
 #include "views/setup/field_editor.h"
 #include "views/setup/more_settings.h"
 #include "views/setup/prediction_box.h"

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/stage/cluster_controls.h"
 
+#include "engine/answer/short_simulation.h"
 #include "engine/base/ids.h"
 #include "engine/setup/slowdown.h"
 #include "engine/words/catalog_words.h"
 #include "views/portable/moment/stage_words.h"
 #include "views/session/run_settings.h"
-#include "views/session/short_simulation.h"
 #include "views/stage/cluster_orders.h"
 #include "views/stage/link_speed_buttons.h"
 #include "views/stage/stage_view.h"

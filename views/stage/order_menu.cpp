@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/stage/order_menu.h"
 
+#include "engine/answer/short_simulation.h"
 #include "engine/setup/slowdown.h"
 #include "engine/words/catalog_words.h"
 #include "views/portable/moment/stage_words.h"
 #include "views/session/run_settings.h"
-#include "views/session/short_simulation.h"
 
 #include <QApplication>
 #include <QInputDialog>

@@ -5,6 +5,7 @@
 #include "engine/words/number_text.h"
 #include "views/portable/moment/stage_words.h"
 #include "views/portable/scene/scenes.h"
+#include "views/portable/stage/ring_bypass.h"
 #include "views/portable/stage/stage_captions.h"
 #include "views/stage/card_pills.h"
 #include "views/stage/grid_painter.h"
@@ -29,13 +30,6 @@ double advance(QPainter& painter, const QString& words) {
     return QFontMetricsF(painter.font()).horizontalAdvance(words);
 }
 
-double distance(const QLineF& path, const QPointF& point) {
-    const QPointF d = path.p2() - path.p1(), v = point - path.p1();
-    const double squared = QPointF::dotProduct(d, d);
-    const double t = squared > 0 ? std::clamp(QPointF::dotProduct(v, d) / squared, 0.0, 1.0) : 0;
-    return QLineF(path.p1() + d * t, point).length();
-}
-
 /// Around the middle of a line of words, as far as the nearest cards beside it.
 double widthBetweenCards(const StageLayout& layout, const QRectF& line) {
     double half = line.width() / 2;
@@ -44,23 +38,6 @@ double widthBetweenCards(const StageLayout& layout, const QRectF& line) {
             half = std::min(
                 half, std::abs(card.rect.center().x() - line.center().x()) - card.rect.width() / 2);
     return 2 * half;
-}
-
-/// Whether the ring, closed around its dead workers, runs through the text in its centre.
-bool bypassCrossesCentre(const StageLayout& layout, const StageFrame& frame) {
-    const std::size_t count = frame.nodes.size();
-    for (std::size_t from = 0; from < count && layout.trunks.empty(); ++from) {
-        if (frame.nodes[from].dead)
-            continue;
-        std::size_t to = from + 1;
-        while (frame.nodes[to % count].dead)
-            ++to;
-        if (to > from + 1
-            && distance(layout.path({Rank(from), Rank(to % count)}), layout.middle.center())
-                < 80 * layout.frameScale)
-            return true;
-    }
-    return false;
 }
 
 /// Of a font that the window has enlarged for a hall.
@@ -420,13 +397,13 @@ Link StagePainter::linkAt(const QPointF& point, const StageFrame& frame) const {
     Link nearest;
     double best = 7 * m_style.scale;
     for (const Link& link : m_links)
-        if (const double far = distance(m_layout.path(link), point);
+        if (const double far = distanceToLine(m_layout.path(link), point);
             far < best && !m_layout.path(link).isNull()) {
             best = far;
             nearest = link;
         }
     for (std::size_t server = 0; server < m_layout.trunks.size(); ++server)
-        if (distance(m_layout.trunks[server], point) < best)
+        if (distanceToLine(m_layout.trunks[server], point) < best)
             return {0, m_layout.workers + Rank(server)};
     return nearest;
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/stage/stage_view.h"
 
+#include "engine/answer/short_simulation.h"
 #include "engine/scenario/cluster/topology.h"
 #include "engine/scenario/code/script_trace.h"
 #include "engine/scenario/workload.h"
@@ -10,7 +11,6 @@
 #include "views/portable/moment/python_presenter.h"
 #include "views/portable/moment/stage_words.h"
 #include "views/portable/scene/scenes.h"
-#include "views/session/short_simulation.h"
 #include "views/stage/stage_accessible.h"
 #include "views/widgets/panel_scale.h"
 #include "views/words/glossary.h"

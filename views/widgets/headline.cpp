@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/widgets/headline.h"
+#include "views/portable/theme/theme.h"
 #include "views/widgets/screen_reader.h"
 
 #include <QAbstractButton>
@@ -60,10 +61,6 @@ std::vector<HeadlineName> namesInHeadline(const SetupAnswer& answer) {
 QString briefExplanation(const SetupAnswer& answer) {
     const qsizetype details = answer.cause.endsWith(answer.details) ? answer.details.size() : 0;
     return (answer.cause.chopped(details) + u' ' + answer.hint.condition).simplified();
-}
-
-QColor priceColour(bool isDark) {
-    return QColor::fromRgb(isDark ? 0x8EC5FF : 0x0B57A4);
 }
 
 class Headline::LinkButton : public QAbstractButton {

@@ -23,7 +23,6 @@ struct HeadlineName {
 std::vector<HeadlineName> namesInHeadline(const SetupAnswer&);
 /// The cause without its details, and then when the technique wins.
 QString briefExplanation(const SetupAnswer&);
-QColor priceColour(bool isDark);
 QString withoutBreaksBeforeUnits(QString text);
 
 /// A result in large type with a sentence below it, or else only a sentence, in the largest font at

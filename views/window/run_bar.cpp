@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/window/run_bar.h"
 
+#include "engine/answer/short_simulation.h"
 #include "engine/record/epoch_index.h"
 #include "engine/results/run_metrics.h"
 #include "engine/scenario/architectures.h"
@@ -14,7 +15,6 @@
 #include "views/charts/run_results.h"
 #include "views/portable/moment/stall.h"
 #include "views/session/session.h"
-#include "views/session/short_simulation.h"
 #include "views/theme/window_style.h"
 #include "views/widgets/plain_label.h"
 

@@ -2,6 +2,7 @@
 #include "views/window/scaling_runs.h"
 
 #include "engine/answer/recorded_points.h"
+#include "engine/answer/short_simulation.h"
 #include "engine/library/run_series.h"
 #include "engine/prediction/calibration_cache.h"
 #include "engine/results/host.h"
@@ -16,7 +17,6 @@
 #include "views/figure/chart_panel.h"
 #include "views/figure/figure_export.h"
 #include "views/scenario/scenario_name.h"
-#include "views/session/short_simulation.h"
 #include "views/widgets/background.h"
 #include "views/widgets/enlarge_area.h"
 #include "views/widgets/save_dialog.h"

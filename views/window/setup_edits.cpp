@@ -2,6 +2,7 @@
 #include "views/window/setup_edits.h"
 
 #include "engine/answer/run_baseline.h"
+#include "engine/answer/short_simulation.h"
 #include "engine/scenario/code/script_trace.h"
 #include "engine/scenario/equivalence.h"
 #include "engine/scenario/schema/scenario_json.h"
@@ -13,7 +14,6 @@
 #include "views/scenario/scenario_name.h"
 #include "views/session/run_settings.h"
 #include "views/session/session.h"
-#include "views/session/short_simulation.h"
 #include "views/window/window_settings.h"
 
 #include <QApplication>

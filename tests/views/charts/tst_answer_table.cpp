@@ -2,6 +2,7 @@
 // The answer to every ordinary choice, against answers.txt and real_answers.txt.
 // RINGSIDE_WRITE_ANSWERS=PATTERN rewrites the lines that match, or all with "."; read their diff
 // as a student would.
+#include "engine/answer/short_simulation.h"
 #include "engine/base/error.h"
 #include "engine/base/side_by_side.h"
 #include "engine/catalog/catalog.h"
@@ -18,7 +19,6 @@
 #include "views/charts/answer_model.h"
 #include "views/portable/whatif/what_if_question.h"
 #include "views/scenario/background_estimates.h"
-#include "views/session/short_simulation.h"
 #include "views/words/window_language.h"
 
 #include <QEventLoop>

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/advice/layouts.h"
+#include "engine/answer/short_simulation.h"
 #include "engine/catalog/catalog.h"
 #include "engine/scenario/partition/buckets.h"
 #include "engine/scenario/presets/workload_presets.h"
@@ -24,7 +25,6 @@
 #include "views/portable/stage/stage_layout.h"
 #include "views/runs/result_table.h"
 #include "views/session/measurements.h"
-#include "views/session/short_simulation.h"
 #include "views/window/file_opener.h"
 #include "views/window/main_window.h"
 #include "views/window/run_bar.h"

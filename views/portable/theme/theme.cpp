@@ -29,6 +29,10 @@ QColor mix(const QColor& from, const QColor& to, double amount) {
 
 } // namespace
 
+QColor priceColour(bool isDark) {
+    return QColor(isDark ? 0x8EC5FFU : 0x0B57A4U);
+}
+
 double contrast(const QColor& a, const QColor& b) {
     const double first = luminance(a), second = luminance(b);
     return (std::max(first, second) + 0.05) / (std::min(first, second) + 0.05);

@@ -42,6 +42,8 @@ struct Theme {
     QColor legible(const QColor& colour, double ratio) const;
 };
 
+/// Of the line below the headline.
+QColor priceColour(bool isDark);
 /// Contrast of two opaque colours, 1 to 21 (WCAG 2.1, relative luminance).
 double contrast(const QColor&, const QColor&);
 /// White or near black, whichever has more contrast with `fill`.

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "views/session/short_simulation.h"
+#include "engine/answer/short_simulation.h"
 
 #include "engine/prediction/epoch_estimate.h"
 #include "engine/scenario/adaptation/worker_count.h"
