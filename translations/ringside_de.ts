@@ -7295,10 +7295,6 @@
         <translation>Anhalten</translation>
     </message>
     <message>
-        <source>predicted</source>
-        <translation>vorhergesagt</translation>
-    </message>
-    <message>
         <source>The link between %1 and %2 is cut.</source>
         <translation>Der Link zwischen %1 und %2 ist getrennt.</translation>
     </message>
@@ -7369,18 +7365,6 @@
     <message>
         <source>Bookmarks</source>
         <translation>Lesezeichen</translation>
-    </message>
-    <message>
-        <source>Epoch time</source>
-        <translation>Epochenzeit</translation>
-    </message>
-    <message>
-        <source>seconds, mean over workers</source>
-        <translation>Sekunden, Mittel der Worker</translation>
-    </message>
-    <message>
-        <source>Time per worker</source>
-        <translation>Zeit pro Worker</translation>
     </message>
     <message>
         <source>Results per epoch and worker</source>
@@ -7519,10 +7503,6 @@
         <translation>Von %1 nach %2 auf %3 nach %4.</translation>
     </message>
     <message>
-        <source>An epoch takes %1 on average.</source>
-        <translation>Eine Epoche dauert im Mittel %1.</translation>
-    </message>
-    <message>
         <source>Steps %1 to %2: %3 fresh, %4 stale, %5 skipped.</source>
         <translation>Schritte %1 bis %2: %3 frisch, %4 veraltet, %5 ausgelassen.</translation>
     </message>
@@ -7535,8 +7515,32 @@
         <translation>Link belegt</translation>
     </message>
     <message>
-        <source>share of the run</source>
-        <translation>Anteil am Lauf</translation>
+        <source>Result</source>
+        <translation>Ergebnis</translation>
+    </message>
+    <message>
+        <source>Accuracy</source>
+        <translation>Genauigkeit</translation>
+    </message>
+    <message>
+        <source>Cluster time (s)</source>
+        <translation>Clusterzeit (s)</translation>
+    </message>
+    <message>
+        <source>Waiting and contributions per worker</source>
+        <translation>Wartezeit und Beiträge pro Worker</translation>
+    </message>
+    <message>
+        <source>Workers</source>
+        <translation>Worker</translation>
+    </message>
+    <message>
+        <source>One step</source>
+        <translation>Ein Schritt</translation>
+    </message>
+    <message>
+        <source>Epochs finished after %1: %2.</source>
+        <translation>Abgeschlossene Epochen nach %1: %2.</translation>
     </message>
 </context>
 <context>
@@ -7869,10 +7873,6 @@
         <translation>Vergleich</translation>
     </message>
     <message>
-        <source>Time spent waiting</source>
-        <translation>Anteil Wartezeit</translation>
-    </message>
-    <message>
         <source>What if</source>
         <translation>Was wäre, wenn</translation>
     </message>
@@ -7971,6 +7971,14 @@
     <message>
         <source>%1, typed value</source>
         <translation>%1, eingegebener Wert</translation>
+    </message>
+    <message>
+        <source>Panel as SVG</source>
+        <translation>Übersicht als SVG</translation>
+    </message>
+    <message>
+        <source>Scaling</source>
+        <translation>Worker</translation>
     </message>
 </context>
 <context>
@@ -13001,6 +13009,10 @@
     <message>
         <source>limits a worker&apos;s lead</source>
         <translation>begrenzt den Vorsprung</translation>
+    </message>
+    <message>
+        <source>deadlock: each arrow means &quot;waits for&quot;</source>
+        <translation>Deadlock: Jeder Pfeil bedeutet „wartet auf“</translation>
     </message>
 </context>
 <context>

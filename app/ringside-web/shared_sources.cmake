@@ -9,7 +9,7 @@ shared_module(engine/prediction EXCEPT calibration_cache)
 shared_module(engine/results EXCEPT data_check host)
 shared_module(engine/simulated EXCEPT played_speed)
 shared_module(engine/lesson EXCEPT grade_texts grading hand_in lesson_check scene)
-foreach(folder lesson moment scene stage theme whatif)
+foreach(folder lesson moment panel scene stage theme whatif)
   shared_module(views/portable/${folder})
 endforeach()
 shared_module(views/portable/figure EXCEPT figure_axis) # the page's script formats the axis labels

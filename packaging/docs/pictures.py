@@ -383,7 +383,6 @@ def playground(space: Workspace, path: Path) -> None:
           await tab.choose(`#control-${{list}}`, entry);
           await tab.waitForText('#said', result);
         }}
-        await page.waitForFunction(() => !document.getElementById('curve-note').textContent.includes('…'));
         await page.click('#play');
         await tab.waitForText('#price', 'untuned');
         await page.screenshot({{ path: {json.dumps(str(path))} }});

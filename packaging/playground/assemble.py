@@ -16,10 +16,10 @@ from xml.etree import ElementTree
 ROOT = Path(__file__).resolve().parents[2]
 PLAYER = [f"page/{name}.js" for name in
           ("run", "clock", "pens", "symbols", "cards", "card_diagrams", "messages", "scene", "stage",
-           "timeline", "charts", "descriptions", "stage_card", "diagrams", "player", "controls")]
-LAB = [f"playground/lab/{name}.js"
-       for name in ("curve_chart", "curve_view", "scenario_controls", "layouts_view", "headline_view", "tried_list",
-                    "files", "price_view", "lab_view", "lab")]
+           "timeline", "panel", "charts", "descriptions", "stage_card", "diagrams", "player", "controls")]
+LAB = ["page/epochs_chart.js", "page/chart_tabs.js"] + [
+    f"playground/lab/{name}.js" for name in ("curve_chart", "curve_view", "scenario_controls", "layouts_view",
+                                             "headline_view", "tried_list", "files", "price_view", "lab_view", "lab")]
 LESSON = ["page/lesson_chart.js", "page/lesson_answers.js", "page/lesson_hand_in.js",
           "playground/lesson/lesson_host.js", "page/lesson.js"]
 SHELL = [f"playground/{name}.js" for name in ("engine_worker", "answer_storage", "boot")]
@@ -100,7 +100,7 @@ def page(build: Path, emscripten: Path) -> str:
              for language, texts in catalogs.items()}
     parts = {
         "style": style(build), "script": script(), "player": read("page/player.html"),
-        "licences": html.escape(licences(emscripten)),
+        "side": read("page/side.html"), "licences": html.escape(licences(emscripten)),
         "catalogs": embedded_json(catalogs), "start": embedded_json(start),
         "worker": f"{(build / 'engine.js').read_text()}\n{read('playground/worker.js')}serveRequests(createEngine);",
         "module": base64.b64encode(gzip.compress(module, mtime=0)).decode(),

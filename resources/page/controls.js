@@ -16,22 +16,14 @@ function drawTicks() {
   place.textContent = '';
   place.appendChild(pen.root);
 }
-function drawKey() {
-  const key = $('taken-key');
-  colour = lead.colours;
-  key.textContent = '';
-  key.append(...symbols.contributions.slice(1).map(keyElement));
-}
 function layOut() {
   if (!$('show').clientWidth) return;
   updateZoom();
   for (const stage of stages) stage.layOut();
   $('lanes').style.height = `${zoom * timelineHeight()}px`;
-  $('taken').style.height = `${zoom * takenHeight()}px`;
   $('head').style.height = `${zoom * lanesHeight()}px`;
+  resultPanel.layOut();
   drawCharts();
-  $('hand-in').hidden = !lead.handsIn;
-  if (lead.handsIn) drawKey();
   lanes = drawnSteps = null;
   drawRound(); drawMoment(); drawTicks();
 }
@@ -45,10 +37,9 @@ function paper(on) {
   for (const old of document.querySelectorAll('.paper')) old.remove();
   for (const canvas of document.querySelectorAll('.picture canvas')) canvas.hidden = on;
   if (!on) return;
-  const width = drawingWidth($('lanes')), time = new SvgPen(width, timelineHeight()), hands = new SvgPen(width, takenHeight());
+  const width = drawingWidth($('lanes')), time = new SvgPen(width, timelineHeight());
   const pictures = [...stages.map(stage => stage.print()), [$('lanes'), time]];
   paintTimeline(time, index, width);
-  if (lead.handsIn) { paintTaken(hands, index, width); pictures.push([$('taken'), hands]); }
   for (const [place, pen] of pictures) {
     pen.root.setAttribute('class', 'paper');
     place.appendChild(pen.root);
@@ -58,11 +49,6 @@ function paper(on) {
 function dragTime(event) {
   const x = drawingX(event, $('lanes'));
   showTime(clamp(lanes.begin + (x - laneLeft) / lanes.scale, lanes.begin, lanes.end * (1 - 1e-9)));
-}
-function chooseColumn(event) {
-  const { first, count } = columnsAt(index, drawingWidth($('taken')));
-  const column = Math.floor((drawingX(event, $('taken')) - laneLeft) / cellSize);
-  if (column >= 0 && column < count) { play(false); show(first + column, 0); }
 }
 function repeat() { repeating = !repeating; $('repeat').setAttribute('aria-pressed', repeating); }
 function setSpeed(choice) { speed = speeds[choice][0]; $('speed').selectedIndex = choice; drawMoment(); }
@@ -117,7 +103,6 @@ function connectPlayback() {
   $('rounds').oninput = event => { play(false); show(lead.nearest(+event.target.value), 0); };
   $('lanes').onpointerdown = event => { $('lanes').setPointerCapture(event.pointerId); dragTime(event); };
   $('lanes').onpointermove = event => { if ($('lanes').hasPointerCapture(event.pointerId)) dragTime(event); };
-  $('taken').onclick = chooseColumn;
   for (const type of ['keydown', 'pointerdown', 'click', 'input']) document.addEventListener(type, event => { operated = isInPlayer(event.target); }, true);
   document.addEventListener('keydown', pressed);
 }

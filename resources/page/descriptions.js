@@ -3,8 +3,7 @@
 
 /**
  * @typedef {{begin: number, end: number}} TimeSpan
- * @typedef {Run & {short: string, names: string[], workers: number, accuracy: boolean, epochs: number[][],  bars: {rows: string[][]},
- *   predicted: number, predictedBy: string, words: string[]}} DescribedRun
+ * @typedef {Run & {short: string, names: string[], workers: number, accuracy: boolean, epochs?: Epochs}} DescribedRun
  */
 
 /** @param {string} text for the page's live region */
@@ -38,9 +37,6 @@ function describeWorkerTimes(run, seconds) {
 }
 
 /** @param {DescribedRun} run */
-const describeBars = run => run.bars.rows.map(([name, , text]) => `${name} ${text}.`).join(' ');
-
-/** @param {DescribedRun} run */
 function describeLearning({ learning: points, accuracy }) {
   /** @type {(point: number[]) => string[]} */
   const texts = ([time, value]) => [learningValue(accuracy ? 100 * value : value), duration(time)];
@@ -48,9 +44,9 @@ function describeLearning({ learning: points, accuracy }) {
 }
 
 /** @param {DescribedRun} run */
-function describeEpochs({ epochs, predicted, predictedBy }) {
-  const mean = epochs.length ? fill(say['epoch-result'], duration(worked(meanOf(epochs)))) : '';
-  return predicted ? `${mean} (${predictedBy}: ${duration(predicted)})` : mean;
+function describeEpochs({ epochs }) {
+  const [time, done] = epochs?.points.at(-1) ?? [];
+  return time ? fill(say['epoch-result'], duration(time), decimal(+done.toFixed(1))) : '';
 }
 
 /**
@@ -89,13 +85,4 @@ function describeTimeline(view) {
 function describeLane(run, view, node) {
   const times = fill(say['node-times'], run.names[node], ...stateDurations(laneSeconds(run, view)[node]));
   return withRunName(run, [times, ...describeStraggler(run, view, node)].join(' '));
-}
-
-/** @param {{first: number, count: number}} columns */
-function describeContributions({ first, count }) {
-  /** @type {{row: number[], number: number}[]} */
-  const shown = lead.rounds.slice(first, first + count);
-  const kinds = shown.flatMap(({ row }) => [...lead.words[row[10]]].filter((_, i) => i % 2 === 0).map(contributionKind));
-  const counts = [1, 2, 3].map(kind => counted(kinds.filter(one => one === kind).length));
-  return fill(say['contribution-counts'], counted(shown[0].number + 1), counted(shown[count - 1].number + 1), ...counts);
 }

@@ -378,8 +378,8 @@ function comparedCurvesChart(width, height) {
 function drawCharts() {
   redrawChart?.();
   const wanted = panel === 'accuracy' || panel === 'loss';
-  $('charts').hidden = !wanted;
-  if (!wanted) { learning = null; return; }
+  $('charts').hidden = !wanted || !(comparedCurves || lead.learning.length);
+  if ($('charts').hidden) { learning = null; return; }
   setText($('learning-name'), lead.accuracy ? say.accuracy : say.loss);
   learning = putChart('learning', comparedCurves ? comparedCurvesChart : learningChart, 190);
 }
@@ -426,7 +426,7 @@ function present({ run, panel: name, key, value, stack: compared, curves }) {
 /** On a phone, the picture stays at the top, and its explanation scrolls below it. */
 function lookAt(name, explanation) {
   if (getComputedStyle($('show')).position === 'sticky') return reveal(explanation);
-  const card = diagramIds.includes(name) ? $(name) : name === 'timeline' ? $('lanes').parentNode : name === 'contributions' ? $('hand-in') : name === 'stage' ? $('stages') : $('charts');
+  const card = diagramIds.includes(name) ? $(name) : name === 'timeline' ? $('lanes').parentNode : name === 'contributions' ? $('panel') : name === 'stage' ? $('stages') : $('charts');
   const { top, bottom } = card.getBoundingClientRect();
   if (top < 0 || bottom > innerHeight) card.scrollIntoView({ block: 'nearest', behavior: calm.matches ? 'auto' : 'smooth' });
 }

@@ -19,13 +19,8 @@ function drawMoment() {
   $('head').hidden = Boolean(stack);
   if (lanes) $('head').style.transform = `translateX(${f(zoom * lanes.x(round.begin + moment))}px)`;
   drawDiagrams(round.begin + moment);
+  resultPanel.draw();
   if (learning && learning.place) learning.place(round.begin + moment);
-}
-function drawContributions() {
-  const place = $('taken'), width = drawingWidth(place);
-  if (!width) return; // a lesson hides it
-  paintTaken(new CanvasPen(prepare(place.firstElementChild, width, takenHeight())), index, width);
-  describeImage(place, `${say.contributions}. ${describeContributions(columnsAt(index, width))}`);
 }
 function drawRound() {
   const round = lead.rounds[index], range = $('rounds'), width = drawingWidth($('lanes'));
@@ -34,7 +29,6 @@ function drawRound() {
     setText($('span'), stack ? stack.labels.join(', ') : fill(lanes.first === lanes.last ? say['span-one'] : say.span, counted(lead.rounds[lanes.first].number + 1), counted(lead.rounds[lanes.last].number + 1)));
     $('lanes').setAttribute('aria-label', `${say.timeline}, ${$('span').textContent}. ${describeTimeline(lanes)}`);
   }
-  if (lead.handsIn) drawContributions();
   range.value = round.number;
   range.style.setProperty('--done', `${100 * round.number / Math.max(1, lead.count - 1)}%`);
   range.setAttribute('aria-valuetext', fill(say.round, round.number + 1));

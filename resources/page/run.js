@@ -2,7 +2,7 @@
 // The recorded runs of the page. Nothing here knows an architecture: places, words and rounds come
 // from the program that wrote the page (views/portable/page/page_rounds.h); the player moves and draws them.
 
-const $ = id => document.getElementById(id);
+const $ = id => /** @type {HTMLElement} */ (document.getElementById(id));
 const clamp = (value, low, high) => Math.min(high, Math.max(low, value));
 const fill = (text, ...values) => text.replace(/%(\d)/g, (_, i) => values[i - 1]);
 /** Numbers as the window writes them: with a point or a comma, and of things. */
@@ -61,7 +61,7 @@ class Run {
       messages: m[0].map((from, i) => ({ from, to: m[1][i], mark: m[2][i] & 3, control: m[2][i] & CONTROL, tree: m[2][i] >> 3 & 1, isSum: m[2][i] & SUM, label: this.words[m[3][i]],
         bytes: m[4][i], number: m[5][i] - 1, start: times[starts[i]], end: times[starts[i] + m[7][i]], first: times[starts[i] + m[8][i]] })),
       states: this.names.map(() => []), looks: this.names.map(() => []),
-      heads: heads.map(([i, [text, hop, phase, since]]) => ({ at: times[i], text: this.words[text], hop: this.words[hop], phase: this.words[phase], since: times[since] })),
+      heads: heads.map(([i, [text, hop, phase, since, waits]]) => ({ at: times[i], waits, text: this.words[text], hop: this.words[hop], phase: this.words[phase], since: times[since] })),
       cuts: cuts.map(([i, links]) => ({ at: times[i], links })) };
     s[0].forEach((node, i) => round.states[node].push({ at: times[s[1][i]], state: s[2][i] & 7, left: s[2][i] > 7 }));
     running(lookTimes).forEach((i, k) => round.looks[lookNodes[k]].push({ at: times[i], look: this.looks[looks[k]] }));

@@ -1,17 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later OR MIT
 // A page of runs: charts beside the stage, links to moments, the scenario.
 
-function drawCharts() {
-  const cards = [...document.querySelectorAll('main > .card')].filter(card => card.offsetHeight), first = $('stages'), low = cards[cards.length - 1];
-  const beside = $('charts').offsetTop <= first.offsetTop;
-  const room = beside ? Math.min(250, (low.offsetTop + low.offsetHeight - first.offsetTop - 20) / zoom / 3 - 40) : 150;
-  learning = putChart('learning', learningChart, room);
-  putChart('epochs', epochChart, room);
-  putChart('workers', workersChart, room);
-}
+const drawCharts = () => chartTabs.show([...epochsTab(), ...(runs.some(run => run.learning.length) ? [learningTab()] : [])]);
 function connectRun() {
   addEventListener('hashchange', follow);
-  $('learning').onclick = event => { if (learning.timeAt) showTime(learning.timeAt(drawingX(event, learning.root))); };
   $('save').hidden = $('link').hidden = false;
   $('save').onclick = () => {
     const scenario = JSON.parse(document.querySelector('.ringside-scenario').textContent);
@@ -25,6 +17,8 @@ function connectRun() {
 
 begin(() => {
   document.body.classList.toggle('several', runs.length > 1);
+  document.body.classList.toggle('many', runs.length > 2);
+  document.querySelector('.transport').after($('side'));
   $('rounds').max = Math.max(0, lead.count - 1);
   index = lead.stopped ? lead.rounds.length - 1 : 0; // failed code opens where it stopped
   moment = lead.stopped ? lead.roundAt(index).length : openingMoment();

@@ -18,15 +18,25 @@ const decodedScenes = new WeakMap();
  * @returns {SceneShape[]}
  */
 function shapesAt({ run, scenes }, t, layout) {
-  const packed = run.scenes[scenes[run.layouts.indexOf(layout)]], lists = decodedScenes.get(packed) ?? packed.map(running);
+  return visibleShapes(run.scenes[scenes[run.layouts.indexOf(layout)]], run.words, t / run.unit);
+}
+
+/**
+ * @param {number[][]} packed
+ * @param {string[]} words
+ * @param {number} units of time
+ * @returns {SceneShape[]}
+ */
+function visibleShapes(packed, words, units) {
+  const lists = decodedScenes.get(packed) ?? packed.map(running);
   const [kinds, inkNumbers, begins, lengths, x, y, w, h, dx, dy, dw, sizes, texts, textInks, aligns, bolds] = lists;
-  const now = t / run.unit + 1e-6, shapes = [];
+  const now = units + 1e-6, shapes = [];
   decodedScenes.set(packed, lists);
   for (let i = 0; i < kinds.length; ++i) {
     if (now < begins[i] || (lengths[i] >= 0 && now >= begins[i] + lengths[i])) continue;
     const done = (now - begins[i]) / lengths[i], rect = [x[i] + done * dx[i], y[i] + done * dy[i], w[i] + done * dw[i], h[i]].map(value => value / 4);
     shapes.push({ kind: kinds[i], ink: symbols.inks[inkNumbers[i]], rect, way: [dx[i], dy[i]], size: sizes[i] / 4,
-      text: run.words[texts[i]], textInk: symbols.inks[textInks[i]], align: aligns[i], bold: bolds[i] > 0 });
+      text: words[texts[i]], textInk: symbols.inks[textInks[i]], align: aligns[i], bold: bolds[i] > 0 });
   }
   return shapes;
 }

@@ -9,7 +9,7 @@ function paintGrid(pen, { grid, links, k, frameScale }) {
   }
   for (const [[x, y, w, h], text] of grid.labels) pen.text(text, x + w / 2, y + h / 2, 10.5 * frameScale, colour.secondary, true, 'center');
   if (grid.dense) return;
-  const paths = far => links.filter(link => link.far === far).map(link => link.d).join('');
+  const paths = far => links.filter(link => link.far === far && !link.rare).map(link => link.d).join('');
   pen.stroke(paths(0) + grid.connectors.map(ends => line(...ends)).join(''), colour.link, 2 * k);
   if (paths(1)) pen.stroke(paths(1), colour.secondary, 2 * k, `${f(5 * k)} ${f(4 * k)}`);
 }
@@ -17,11 +17,11 @@ function paintGrid(pen, { grid, links, k, frameScale }) {
 function paintLinks(pen, round, t, layout) {
   const many = layout.links.length > 60, texture = layout.links.length > 300, k = layout.k;
   let quiet = layout.ports.map(ends => line(...ends)).join('');
-  for (const { from, to, d } of layout.links) // the triggers of eager-SGD cross its ring without a line
-    if ((!layout.ring || to === (from + 1) % round.run.workers) && (!texture || from < to)) quiet += d;
+  for (const { from, to, d, rare } of layout.links) // the triggers of eager-SGD cross its ring without a line
+    if (!rare && (!layout.ring || to === (from + 1) % round.run.workers) && (!texture || from < to)) quiet += d;
   if (layout.grid) paintGrid(pen, layout);
   else if (layout.racks.length) { // wide links are fast, thin ones slow
-    for (const { d, far } of layout.links) pen.stroke(d, far ? colour.secondary : colour.link, (far ? 1.6 : 8) * k);
+    for (const { d, far, rare } of layout.links) if (!rare) pen.stroke(d, far ? colour.secondary : colour.link, (far ? 1.6 : 8) * k);
   } else pen.stroke(quiet, soft('secondary', texture ? 0.12 : many ? 0.25 : 0.4), texture ? 0.6 : (layout.ring ? 3 : many || (layout.ports.length && !layout.trunks.length) ? 0.8 : 2) * k);
   for (const trunk of layout.trunks) pen.stroke(trunk.d, colour.link, 7 * k);
   if (texture || layout.grid?.dense) return;
@@ -39,7 +39,7 @@ function paintLinks(pen, round, t, layout) {
 /** One large figure: the wait so far, else the hop or the rule, else the traffic. */
 function paintCentre(pen, round, t, { inMiddle, middle: [x, y, w, h], frameScale: k }) {
   const head = inForce(round.heads, t), [, number, caption] = round.run.traffic;
-  if (!inMiddle || !head) return;
+  if (!inMiddle || !head || (head.waits && head.since === undefined)) return;
   const [figure, words] = head.since !== undefined ? [duration(t - head.since), say.waited] : head.hop ? [head.hop, head.phase] : [number, number && caption];
   [20, 15].some(size => paintFitted(pen, figure, [x + w / 2, y + h / 2 - 9 * k, size * k, w], colour.text, 'center'));
   paintFitted(pen, words, [x + w / 2, y + h / 2 + 14.5 * k, 15 * k, w], colour.text, 'center', false);
@@ -69,6 +69,15 @@ function paintCuts(pen, round, t, layout) {
     const along = length * (from < to ? 0.3 : 0.7);
     pen.fill(disc(x + dx * along, y + dy * along, 11 * k), colour.panel);
     paintSymbol(pen, symbols.cut.symbol, x + dx * along, y + dy * along, 17 * k);
+  }
+}
+
+/** The arrows of a deadlock, from each worker to the one that it waits for. */
+function paintWaits(pen, waits, { paths, k }) {
+  for (const { x, y, dx, dy, length } of waits.map(([from, to]) => paths.get(laneOf({ from, to, tree: 0 }))).filter(Boolean)) {
+    const head = Math.min(14 * k, length / 2), point = (along, across) => [x + dx * along - dy * across, y + dy * along + dx * across];
+    pen.stroke(poly([point(0, 0), point(length - head, 0)]), ink('straggler'), 2.6 * k, `${f(10 * k)} ${f(5 * k)}`);
+    pen.fill(poly([point(length, 0), point(length - head, 0.45 * head), point(length - head, -0.45 * head)]) + 'z', ink('straggler'));
   }
 }
 
@@ -117,12 +126,13 @@ function paintTrees(pen, run, looks, { trees, disc: r, middle: [x, y, w, h], fra
 function paintStage(pen, round, t, layout, over) {
   const { run } = round, finished = look => over && look.activity !== DEAD ? { ...look, activity: 3, note: '', diagram: '' } : look;
   const looks = run.names.map((_, node) => finished({ ...run.nodeAt(round, node, t), title: layout.grid && layout.grid.titles[node] }));
+  const waits = inForce(round.heads, t)?.waits; // if it is there, a bypass or a deadlock takes the centre
   if (layout.captions) for (const shape of shapesAt(round, t, layout)) paintShape(pen, shape);
   else {
     paintRacks(pen, run, layout);
     paintLinks(pen, round, t, layout);
     if (layout.racks.length && layout.middle[2]) paintRackWords(pen, run, layout);
-    if (!looks.some(look => look.activity === DEAD)) paintSumScale(pen, layout);
+    if (!waits && !looks.some(look => look.activity === DEAD)) paintSumScale(pen, layout);
     paintMarks(pen, round, t, layout);
     paintTrees(pen, run, looks, layout);
   }
@@ -133,6 +143,7 @@ function paintStage(pen, round, t, layout, over) {
   else if (run.workers <= 8 || looks.filter(look => look.badge).length <= 3) // more badges would hide the workers
     paintPills(pen, looks, layout);
   paintContributions(pen, looks, layout);
+  paintWaits(pen, waits ?? [], layout);
   if (run.pointed >= 0) paintPointer(pen, layout.cards[run.pointed]);
   return looks;
 }
@@ -154,7 +165,7 @@ function layoutFor(run, width) {
       const length = Math.hypot(x2 - x, y2 - y) || 1;
       return { x, y, dx: (x2 - x) / length, dy: (y2 - y) / length, length, d: line(x, y, x2, y2) };
     };
-    layout.links = layout.links.map(([from, to, x, y, x2, y2, tree, far]) => ({ from, to, tree, far, ...lane([x, y, x2, y2]) }));
+    layout.links = layout.links.map(([from, to, x, y, x2, y2, tree, far, rare]) => ({ from, to, tree, far, rare, ...lane([x, y, x2, y2]) }));
     layout.trunks = layout.trunks.map(lane);
     layout.paths = new Map(layout.links.map(path => [laneOf(path), path]));
   }

@@ -34,14 +34,21 @@ class Stage {
     this.width = drawingWidth(this.picture);
     this.layout = layoutFor(this.run, this.width);
     this.drawLegend();
-    // Where the style sheet makes the picture grow, it also limits its height.
-    const { style } = this.picture, { width, height } = this.layout, fits = getComputedStyle(this.picture).flexGrow !== '0';
-    style.height = fits ? '' : `${f(height * this.width * zoom / width)}px`;
-    if (fits) this.width = Math.min(this.width, this.picture.clientHeight / zoom * width / height);
-    Object.assign(this.canvas.style, { width: `${f(this.width * zoom)}px`, height: `${f(height * this.width * zoom / width)}px` });
     // Room for two lines only where a heading needs them, so that nothing jumps while it plays.
     this.head.classList.toggle('long', [0, 1, 2].some(i => this.run.rounds[i]
       && this.run.roundAt(i).heads.some(head => widthOf(`${say.round}: ${head.text}`, 14, true) > this.width - 24)));
+    // Where the style sheet makes the picture grow, it also limits its height.
+    const { style } = this.picture, { width, height } = this.layout, fits = getComputedStyle(this.picture).flexGrow !== '0';
+    style.height = '';
+    this.width = Math.min(this.width, (fits ? this.picture.clientHeight : this.roomInWindow()) / zoom * width / height);
+    if (!fits) style.height = `${f(height * this.width * zoom / width)}px`;
+    Object.assign(this.canvas.style, { width: `${f(this.width * zoom)}px`, height: `${f(height * this.width * zoom / width)}px` });
+  }
+  /** The height at which the whole picture, its key and the buttons still fit the first screen, below the answer. */
+  roomInWindow() {
+    if (page.lesson) return Infinity;
+    const top = stages[0].picture.getBoundingClientRect().top + scrollY, below = this.legend.offsetHeight + document.querySelector('.transport').offsetHeight + 14;
+    return Math.max(300 * zoom, document.documentElement.clientHeight - top - below);
   }
   /** The node whose card is under the pointer, or -1. */
   nodeAt({ clientX, clientY }) {
@@ -52,7 +59,7 @@ class Stage {
   drawLegend() {
     colour = this.run.colours;
     this.legend.textContent = '';
-    this.transient = new Map([DEAD, 4, 3].map(activity => [activity, keyElement(symbols.activities[activity].entry)]));
+    this.transient = new Map([DEAD, 4, 3].map(activity => [activity, Object.assign(keyElement(symbols.activities[activity].entry), { hidden: true })]));
     this.legend.append(...[...symbols.activities.slice(0, 3).map(style => style.entry), ...this.layout.key].map(keyElement), ...this.transient.values());
     if (this.run.rounds.some(({ row }) => row[8].length)) this.legend.append(keyElement(symbols.cut));
     const [who, number] = this.run.traffic;

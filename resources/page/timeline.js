@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later OR MIT
-// What every node did in the rounds around the moment, and what eager workers handed in.
+// What every node did in the rounds around the moment.
 
 function duration(s) {
   if (!s) return '0 s';
@@ -149,36 +149,5 @@ function paintChanges(pen, run, view, top, bottom) {
     pen.stroke(box(left, top - 18, wide, 15, 3), colour.text);
     pen.text(words, left + 4, top - 10.5, 11, colour.text, true);
     free = left + wide + 2;
-  }
-}
-
-// ---- contributions of eager runs ------------------------------------------------------------------
-
-const cellSize = 20;
-const takenHeight = () => lead.workers * cellSize + 20;
-/** Rounds that the matrix shows: the one on screen in the middle, where there are more than have room. */
-function columnsAt(index, width) {
-  const room = Math.floor((width - laneLeft) / cellSize), count = Math.min(room, lead.rounds.length);
-  return { first: clamp(index - (count >> 1), 0, lead.rounds.length - count), count };
-}
-/** @param {string} letter */
-const contributionKind = letter => ' OLN'.indexOf(letter);
-function paintCell(pen, x, y, size, what, age) {
-  if (what !== 'D') paintContribution(pen, contributionKind(what), age, [x, y, size - 2]);
-}
-function paintTaken(pen, index, width) {
-  const { first, count } = columnsAt(index, width);
-  colour = lead.colours;
-  const shown = lead.rounds.slice(first, first + count);
-  for (let node = 0; node < lead.workers; ++node) paintRowName(pen, lead.names[node], (node + 0.5) * cellSize, isStraggler(shown, node));
-  for (let i = 0; i < count; ++i) {
-    const { row, number } = lead.rounds[first + i], cells = lead.words[row[10]], x = laneLeft + (i + 0.5) * cellSize;
-    if (first + i === index) pen.fill(box(x - cellSize / 2, 0, cellSize, lead.workers * cellSize, 4), colour.track);
-    for (let node = 0; node < cells.length / 2; ++node)
-      paintCell(pen, x, (node + 0.5) * cellSize, cellSize, cells[2 * node], parseInt(cells[2 * node + 1], 36));
-    if (i && number > shown[i - 1].number + 1) // steps are omitted here
-      pen.stroke(line(x - cellSize / 2, 0, x - cellSize / 2, lead.workers * cellSize + 4), colour.text, 1, '2 2');
-    if ((number + 1) % 5 === 0 || first + i === index)
-      pen.text(String(number + 1), x, lead.workers * cellSize + 11, 11, first + i === index ? colour.text : colour.secondary, first + i === index, 'center');
   }
 }

@@ -16,8 +16,8 @@ declare class SvgPen {
 }
 declare class Run {
   constructor(data: RunData, place: number);
-  place: number; hue: number; short: string; length: number; count: number; epochs: unknown[]; accuracy: boolean; handsIn: boolean;
-  workers: number; learning: unknown[]; bars: { rows: [string, number[], string, string][] };
+  place: number; hue: number; short: string; length: number; count: number; accuracy: boolean; handsIn: boolean;
+  workers: number; learning: unknown[];
   colours: Record<string, string>;
   rounds: { number: number; begin: number; length: number }[];
   roundAt(index: number): object;
@@ -32,12 +32,13 @@ declare class Stage {
 }
 type Area = { left: number; right: number; top: number; bottom: number };
 type ChartKey = [string, (pen: SvgPen, x: number, y: number) => void][];
+type ChartTab = { id: string; name: string; draw(): void };
 type Chart = (width: number, height: number) => SvgPen;
 
 declare let runs: Run[], lead: Run, index: number, moment: number, lanes: unknown, learning: unknown, zoom: number, playing: boolean;
 declare let colour: Record<string, string>, book: Entry[];
 declare const recorded: Run[], stages: Stage[], calm: MediaQueryList, font: string, student: StoredAnswers['student'];
-declare const learningChart: Chart, epochChart: Chart, workersChart: Chart;
+declare const chartTabs: { wanted: string; shown: string; onChoose(): void; show(tabs: ChartTab[]): void };
 
 declare function keptTransfer(): unknown;
 declare function $(id: string): HTMLElement;
@@ -48,8 +49,11 @@ declare function setTheme(): void;
 declare function play(on: boolean): void;
 declare function show(index: number, moment: number): void;
 declare function openingMoment(): number;
-declare function putChart(id: string, make: Chart, height: number): SvgPen;
-
+declare function drawMoment(): void;
+declare function putFittedChart(id: string, chart: Chart): void;
+declare function epochsTab(): ChartTab[];
+declare function learningTab(title?: string, chart?: Chart): ChartTab;
+declare function spreadLabels(wanted: number[], spacing: number, area: Area): number[];
 
 declare function widthOf(text: string, size: number, bold: boolean): number;
 declare function line(x1: number, y1: number, x2: number, y2: number): string;
@@ -60,12 +64,6 @@ declare function timelineHeight(): number;
 declare function paintTimeline(pen: SvgPen, index: number, width: number): unknown;
 declare function saveText(name: string, text: string, type: string): void;
 declare function variantOf(id: string): number;
-
-
-declare function withRunName(run: Run, text: string): string;
-declare function describeBars(run: Run): string;
-declare function isStraggler(rounds: Run['rounds'], node: number): boolean;
-declare function paintShares(pen: SvgPen, shares: number[], place: number[]): void;
 declare function fitted(text: string, size: number, bold: boolean, room: number): string;
 declare function wrapped(text: string, size: number, bold: boolean, room: number): string[];
 declare function announce(text: string): void;

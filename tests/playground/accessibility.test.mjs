@@ -116,12 +116,23 @@ test('a run page passes the audit', async () => {
   await audit();
 });
 
+test('the tabs of the charts work by keyboard, and leave the playback alone', async () => {
+  await openExport('run.html');
+  const moment = () => tab.page.evaluate(() => globalThis.ringside.moment), before = await moment();
+  await tab.page.focus('#epochs-tab');
+  await press('ArrowRight');
+  assert.ok(await hasFocus('#learning-tab[aria-selected=true]'));
+  assert.match(await label('#learning'), /^Test accuracy\. From/);
+  assert.deepEqual(await moment(), before);
+  await audit();
+});
+
 test('the descriptions of a run page agree with the command line', async () => {
   const result = JSON.parse(cli('simulate', 'first-run', '--set', 'epochs=1', '--set', 'cluster.stragglers=[{"worker":2,"factor":2}]',
     '--record', 'ring.ringside', '--json'));
   cli('export', 'ring.ringside', '--what', 'page', '--to', 'ring.html');
   await openExport('ring.html');
-  assert.ok((await label('#epochs')).includes(`An epoch takes ${+result.epoch_s[0].toPrecision(3)} s`));
+  assert.ok((await label('#epochs')).includes(`Epochs finished after ${+result.epoch_s[0].toPrecision(3)} s: 1.`));
   assert.match(await label('#lanes'), /^Timeline, .*steps 1 to 3\. On average, .* W2 is a straggler\.$/);
   await tab.page.focus('#lanes');
   const rows = await announcements(async () => { for (let i = 0; i < 3; ++i) await press('ArrowDown'); });
@@ -147,7 +158,7 @@ test('shortcuts act only while the player has the focus, and each hop is announc
 
 test('text and charts follow the font size of the browser', async () => {
   await openExport('run.html');
-  const heights = () => Promise.all(['h1', '#learning text', '#lanes'].map(selector => tab.page.$eval(selector, one => one.getBoundingClientRect().height)));
+  const heights = () => Promise.all(['h1', '#epochs text', '#lanes'].map(selector => tab.page.$eval(selector, one => one.getBoundingClientRect().height)));
   const normal = await heights();
   await tab.page.evaluate(() => { document.documentElement.style.fontSize = '200%'; });
   await resize({ width: 2560, height: 1440 });

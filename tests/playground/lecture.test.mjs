@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The playground's first screen, with a real pointer: the class tutorial, prepared questions, links and a phone.
-/* global document, getComputedStyle, innerHeight, scrollY, location */
+/* global document, getComputedStyle, innerHeight, scrollTo, location */
 import assert from 'node:assert/strict';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:http';
@@ -37,6 +37,7 @@ async function pick(selector, text) {
 }
 
 async function drag(selector, to) {
+  await (await tab.page.$(selector)).scrollIntoView();
   const { x, y, width, height } = await (await tab.page.$(selector)).boundingBox(), thumb = 16;
   const [from, last] = await tab.page.$eval(selector, slider => [+slider.value, +slider.max]), place = value => x + thumb / 2 + value / last * (width - thumb);
   await tab.page.mouse.move(place(from), y + height / 2);
@@ -45,52 +46,73 @@ async function drag(selector, to) {
   await tab.page.mouse.up();
 }
 
-for (const screen of [laptop, phone]) test(`the class tutorial answers its five questions without scrolling, ${screen.width} pixels wide`, async () => {
-  tab = await Tab.open(browser, '', { width: screen.width, height: screen.height });
+/** A click or a tap on what is at the element's place, after scrolling there. */
+const press = selector => (tab.page.viewport().hasTouch ? tab.page.tap(selector) : tab.page.click(selector));
+
+for (const screen of [laptop, phone]) test(`the class tutorial answers its five questions, ${screen.width} pixels wide`, async () => {
+  tab = await Tab.open(browser, '', screen);
   await tab.waitForText('#headline', '1.35 s per epoch');
   assert.deepEqual(await outOfView('#intro', '#suggestion', '#to-lessons'), []);
   const answered = async (headline, verdict) => {
     await tab.waitForText('#headline', headline);
     await tab.waitForText('#summary', verdict);
-    await tab.page.waitForSelector('#curve svg');
-    assert.deepEqual(await outOfView('#settings', '#headline', '#summary'), []);
-    if (screen === laptop) assert.deepEqual(await outOfView('.stage', '#play', '#waiting', '#curve', '#tried-rows [aria-pressed=true]'), []);
-    assert.equal(await tab.page.evaluate(() => scrollY), 0);
+    if (screen === laptop) return assert.deepEqual(await outOfView('#intro', '#settings', '#answer', '.stage', '#play', '#panel', '#charts'), []);
+    assert.deepEqual(await outOfView('#headline'), []); // also at the controls
+    await tab.page.evaluate(() => { scrollTo(0, 0); });
+    await tab.page.waitForFunction(() => document.querySelector('.stage').getBoundingClientRect().bottom <= innerHeight);
   };
   await pick('#control-architecture', 'Param');
   await tab.waitForText('#headline', '2.66 s');
   await drag('#control-workers', 7);
   await answered('2.15 s per epoch: 1.2× as fast as with 4 workers (2.66 s)', 'carries 8 gradients');
   await tab.waitForText('#said', '2.15 s');
-  assert.match(await label('#waiting'), /W7 waits 72 %\. S0 link busy 79 %\.$/);
+  assert.match(await label('#panel .drawing'), /The same samples, to scale: 2 steps against 1\. .*queue at a server/s);
+  await press('#panel button');
+  assert.match(await label('#panel .drawing'), /^Waited in 43\.\d s of training\. W0: 3\d\.\d s/);
+  await press('#panel button');
   await pick('#control-architecture', 'Ring');
   await answered('721 ms per epoch: 3.0× as fast', 'sends 1.75 gradients');
-  await tab.page.click('#show-why');
+  await press('#back');
+  await press('#on');
+  await tab.waitForText('.stage h2', 'Step 1');
+  await press('#show-why');
   await tab.waitForText('#calculation', '25 steps × (20 ms compute + 14 hops');
-  await tab.page.click('#show-why');
+  await press('#show-why');
+  await press('#curve-tab');
+  assert.match(await label('#curve'), /Workers: 8/);
+  await press('#epochs-tab');
   await pick('#control-stragglers', 'one straggler × 4');
   await answered('2.21 s per epoch: 3.1× as long as with no stragglers', 'wait for W3');
   await pick('#control-architecture', 'Eager');
   await answered('784 ms per epoch: 2.8× as fast as Ring (2.21 s)', 'are skipped');
+  await tab.waitForText('#said', '784 ms');
+  assert.match(await label('#panel .drawing'), /W0: 0\.8 s \(Ring, simulated: 30\.4 s\).*W3 \(straggler\).*\d+ fresh, \d stale, \d skipped/s);
+  assert.match(await label('#epochs'), /Ring: 2\.21 s each\. Eager solo: 784 ms each\./);
+  await press('#tried-tab');
   assert.equal((await triedRows()).length, 6);
-  await tab.page.click('#baseline');
+  assert.deepEqual(await outOfView('#tried-rows [aria-pressed=true]'), []);
+  await press('#epochs-tab');
+  await press('#baseline');
   await tab.page.locator('#baselines button::-p-text(always Ring)').click();
   await tab.page.waitForSelector('#baseline[data-tag^=always]');
   await pick('#control-stragglers', 'video-like');
   await answered('2.0× as fast as', 'are skipped');
   await tab.waitForText('#price', 'Provisional, with');
   assert.deepEqual(await outOfView('#price'), []);
-  if (screen === phone) return;
   await tab.waitForText('#price', 'untuned');
   assert.match(await tab.text('#price'), /eaches 7\d.% accuracy about 1\.[5-8]× as fast/);
   await pick('#control-training', 'momentum');
   await tab.waitForText('#price', 'rate 0.03, untuned');
   assert.match(await tab.text('#price'), /^Ends [234] points lower, (at|and takes)/);
   await tab.waitForText('#price-method', 'can change the winner');
-  await tab.page.click('#price');
-  assert.match(await tab.download('figure:has(#curve) button', 'curve.svg'), /Test accuracy.*by time.*points lower.*Ring/s);
-  await tab.page.click('#compare-two');
+  await tab.page.evaluate(() => { scrollTo(0, 0); });
+  await press('#price');
+  assert.deepEqual(await outOfView('#learning'), []);
+  assert.match(await tab.download('#svg-chart', 'curve.svg'), /Test accuracy.*by time.*points lower.*Ring/s);
+  await press('#tried-tab');
+  await press('#compare-two');
   await answered('2.0× as fast as Ring', 'A: ');
+  if (screen === phone) return;
   await tab.page.click('#edit-a');
   await tab.setField('seed=2');
   await tab.waitForText('#headline', 'as A: Ring');
@@ -128,6 +150,7 @@ test('a link from a website restores the screen, and a local file offers none', 
     await tab.choose('#control-option', '2 servers');
     await tab.waitForText('#said', 'as with 1 server (2.66 s)');
     await tab.page.click('#show-why');
+    await tab.page.click('#curve-tab');
     const screen = async () => [await tab.text('#headline'), await tab.text('#calculation'), await label('#curve'), await triedRows(), await outOfView('#calculation')];
     const shown = await screen(), hash = await tab.page.evaluate(() => location.hash);
     assert.match(shown[2], /Servers: 2\./);
@@ -148,9 +171,9 @@ test('a prepared question has its conclusion, which follows the sliders', async 
   await tab.waitForText('#conclusion', '1 server is faster than Ring from 4.86 Gbit/s');
   await drag('#control-bandwidth', 12);
   await tab.waitForText('#curve', 'Bandwidth: 10 Gbit/s');
-  assert.match(await tab.download('figure:has(#curve) button', 'curve.svg'), /4\.86.*8 workers/s);
-  await tab.page.click('#show-details');
-  assert.match(await tab.download('figure:has(#workers) button', 'workers.svg'), /share of the run.*computing.*sending.*waiting/s);
+  assert.match(await tab.download('#svg-chart', 'curve.svg'), /4\.86.*8 workers/s);
+  await tab.waitForText('#panel', 'to scale');
+  assert.match(await tab.download('#svg-panel', 'workers.svg'), /per epoch.*to scale.*computing.*sending.*waiting/s);
 });
 
 test('no setting and no button is ignored silently', async () => {
@@ -168,14 +191,15 @@ test('no setting and no button is ignored silently', async () => {
   assert.deepEqual(await outOfView('#learning'), []);
 });
 
-test('on a phone, the choices and the headline come first, and a tap slows a worker down', async () => {
+test('on a phone, the answer and the whole picture come first, and a tap slows a worker down', async () => {
   tab = await Tab.open(browser, '', phone);
-  await tab.waitForText('#headline', '1.35 s');
-  assert.deepEqual(await outOfView('#headline', '#suggestion', '#settings'), []);
+  await tab.waitForText('#said', '1.35 s');
+  assert.deepEqual(await outOfView('#headline', '#suggestion', '.stage', '#play', '#settings'), ['#settings']);
   const { x, y, width } = await (await tab.page.$('.stage canvas')).boundingBox();
   await tab.page.touchscreen.tap(x + width / 2, y + 40);
   await tab.waitForText('#headline', '2.34 s per epoch: 1.7× as long');
-  assert.match(await label('#waiting'), /W0 waits \d(\.\d)? %\. W1 waits 4\d %/);
+  await tab.waitForText('#said', '2.34 s');
+  assert.match(await label('#panel .drawing'), /W0 \(straggler\): \d\.\d s.*\. W1: 2\d\.\d s/);
 });
 
 test('on a phone, an explanation stays in view with its picture, and an ID does not swallow Next', async () => {
@@ -220,6 +244,18 @@ test('a lesson of a chapter leads to its pair, and answers a wrong prediction', 
   await tab.waitForText('#headline', result);
 });
 
+test('a link keeps the fixed global batch, which adds no row to Tried', async () => {
+  tab = await Tab.open(browser, '', laptop);
+  await pick('#control-fixed-batch', 'fixed');
+  await tab.page.waitForFunction(() => location.hash.includes('fixed=1'));
+  await tab.reloadedBy(() => tab.page.evaluate(() => { location.reload(); }));
+  await tab.page.waitForFunction(() => document.getElementById('control-fixed-batch').selectedIndex === 1);
+  await drag('#control-workers', 1);
+  await tab.waitForText('#said', 'as with 4 workers');
+  assert.equal(await tab.page.$eval('#value-batch', field => field.value), '50');
+  assert.equal((await triedRows()).length, 2);
+});
+
 test('an incomplete file says so', async () => {
   tab = await Tab.open(browser);
   writeFileSync(`${scratch}/cut.html`, readFileSync(pageFile).subarray(0, -200000));
@@ -251,6 +287,7 @@ test('a technique that does not win offers a setup in which it does', async () =
 
 test('recorded points are labelled, and appear only on the curves that they were measured for', async () => {
   tab = await Tab.open(browser, '', laptop);
+  await tab.page.locator('#curve-tab').click();
   await tab.page.waitForSelector('#recorded:not([hidden])');
   const marks = () => tab.page.$$eval('#curve svg path', paths => paths.length), before = await marks();
   await tab.page.click('#recorded');

@@ -22,7 +22,7 @@ async function openFile(name, content) {
 }
 
 test('trains, cancels, and exports what it shows', async () => {
-  assert.ok(statSync(pageFile).size < 4.1e6);
+  assert.ok(statSync(pageFile).size < 4.15e6);
   tab = await Tab.open(browser);
   assert.equal(await tab.text('.stamp'), 'simulated');
   await tab.setField('epochs=1500');
@@ -39,7 +39,7 @@ test('trains, cancels, and exports what it shows', async () => {
   const rows = (await tab.download('#csv-epochs', 'epochs.csv')).trim().split('\r\n').map(line => line.split(','));
   const native = JSON.parse(cli('simulate', 'first-run', '--set', 'epochs=5', '--json'));
   assert.deepEqual(rows.slice(1).map(row => +row[rows[0].indexOf('epoch_s')]), native.epoch_s);
-  for (const [button, name] of [['#svg-animation', 'animation'], ['#svg-timeline', 'timeline'], ['figure:has(#learning) button', 'learning']]) {
+  for (const [button, name] of [['#svg-animation', 'animation'], ['#svg-timeline', 'timeline'], ['#svg-chart', 'learning']]) {
     const shapes = await tab.page.evaluate(text => new globalThis.DOMParser().parseFromString(text, 'image/svg+xml').querySelectorAll('svg path').length,
       await tab.download(button, `${name}.svg`));
     assert.ok(shapes > 5, name);
@@ -78,7 +78,7 @@ test('compares two scenarios and keeps both in the link', async () => {
   await tab.page.click('#compare');
   await tab.choose('#control-architecture', 'solo');
   await tab.waitForText('#summary p:last-child', 'are skipped');
-  await tab.page.waitForSelector('#hand-in:not([hidden])');
+  await tab.waitForText('#panel', 'Contributions');
   assert.match(await tab.download('#svg-timeline', 'timeline.svg'), /A: Ring.*B: Solo/s);
   await tab.page.click('#edit-a');
   await tab.setField('epochs=19');

@@ -44,9 +44,11 @@ class Case(unittest.TestCase):
         self.cli(f"export {runs} --what page --to page.html")
         return (self.folder / "page.html").read_text(encoding="utf-8")
 
-    def lede(self, runs: str) -> list[str]:
+    def lede(self, runs: str) -> str:
+        """The headline and its cause."""
         lede = re.findall(r'<div class="lede">(.*?)</div>', self.page(runs))[0]
-        return [html.unescape(re.sub("<b>.*</b> ", "", text)) for text in re.findall("<p>(.*?)</p>", lede)]
+        headline, cause = re.findall('<h2 id="headline">(.*?)</h2>.*?<p>(.*?)</p>', lede)[0]
+        return html.unescape(f"{headline}. {cause}")
 
     def report(self, runs: str) -> str:
         """Its first paragraph."""
@@ -113,7 +115,7 @@ class KeptBaseline(Case):
         self.assertEqual(self.answer("compare ps.ringside ps.ringside")[0],
                          "2.66 s per epoch: the same as the first run (2.66 s)")
         if DRAWS:
-            self.assertIn(headline, self.lede("tree.ringside ps.ringside")[1])
+            self.assertIn(headline, self.lede("tree.ringside ps.ringside"))
             self.assertIn(headline, self.report("tree.ringside ps.ringside"))
 
     def test_a_changed_run_answers_for_its_last_phase(self) -> None:
@@ -127,14 +129,14 @@ class KeptBaseline(Case):
 class Exports(Case):
     def test_a_page_and_a_report_begin_with_the_answer(self) -> None:
         cause = self.answer(f"simulate {SHORT} --architecture ps --record ps.ringside")[1].split(". ")[0]
-        for text in (self.lede("ps.ringside")[0], self.report("ps.ringside")):
+        for text in (self.lede("ps.ringside"), self.report("ps.ringside")):
             self.assertTrue(text.startswith(f"{SERVER}. {cause}"), text)
 
     def test_a_model_that_does_not_fit_says_that_first(self) -> None:
         self.cli("simulate llama-3-8b --record fits.ringside")
         self.cli("simulate llama-3-8b --architecture ring --record big.ringside")
         for text in (self.answer("inspect big.ringside")[0], self.answer("compare fits.ringside big.ringside")[0],
-                     self.lede("big.ringside")[0], self.report("big.ringside")):
+                     self.lede("big.ringside"), self.report("big.ringside")):
             self.assertRegex(text, "^Out of memory: needs 175 GiB")
 
     def test_only_an_unchanged_example_keeps_its_description(self) -> None:

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // A quantity that several outputs show has the same value in all of them, for every architecture.
+#include "engine/answer/run_answer.h"
 #include "engine/catalog/catalog.h"
+#include "engine/compare/compared_run.h"
 #include "engine/explain/residuals.h"
 #include "engine/words/catalog_words.h"
 #include "engine/words/number_text.h"
@@ -183,12 +185,11 @@ private slots:
         QVERIFY(m_source == "predicted" || m_source == "simulated");
         addResult("run", result);
         readCommandLine(kind);
-        const PageRun run
-            = readPageRun(m_cli->path("r.ringside").toStdString(), [] { return true; });
+        PageRun run = readPageRun(m_cli->path("r.ringside").toStdString(), [] { return true; });
+        run.result = pageResult(run, runAnswer(readComparedRun(run.file)));
         const std::string page = pageData(run, {}, 1, [](double) { return true; }).json;
         add("web page",
-            {{"model",
-                QJsonDocument::fromJson(page.c_str())["predicted"].toDouble() * wholeFactor}});
+            {{"whole_epoch_s", nlohmann::json::parse(page)["epochs"]["lines"].back()["seconds"]}});
         add("step rows", {{"samples_processed", double(run.store.gradients()) * batch}});
         const LibraryEntry entry = readLibraryEntry(run.file);
         add("library", {{"whole_epoch_s", entry.epochSeconds}, {"accuracy", entry.accuracy}});

@@ -156,6 +156,17 @@ QString pageSentence(const PageRun& run, SetupAnswer answer) {
     return answerParagraph(answer);
 }
 
+std::string pageAnswer(const PageRun& run, const SetupAnswer& answer, const QString& name) {
+    const QString sentence = pageSentence(run, answer), headline = standaloneHeadline(answer);
+    const std::string prefix = name.isEmpty() ? "" : escaped(name) + ": ";
+    if (headline.isEmpty() || !sentence.startsWith(headline))
+        return "<p>" + prefix + escaped(sentence) + "</p>";
+    const QString &price = answer.price.text, cause = sentence.mid(headline.size() + 1).trimmed();
+    return "<h2 id=\"headline\">" + prefix + escaped(headline) + "</h2>"
+        + (price.isEmpty() ? "" : "<p id=\"price\">" + escaped(price) + "</p>") + "<p>"
+        + escaped(cause) + "</p>";
+}
+
 QString pageSetup(const PageRun& run, const PageRequest& request) {
     const RunStore& store = run.store;
     QString settings = request.rounds

@@ -16,6 +16,8 @@ QString pageSetup(const PageRun&, const PageRequest&);
 QString pageKind(const PageRun&);
 /// The run's answer, with who has died. A stall or an error in Python code replaces it.
 QString pageSentence(const PageRun&, SetupAnswer);
+/// The same as markup: the headline, the price and the cause. `name` tells one of several runs.
+std::string pageAnswer(const PageRun&, const SetupAnswer&, const QString& name);
 /// The scenario as others may have it: what was changed by hand becomes part of the plan, and files
 /// are named without the folders of the author's computer.
 Scenario pageScenario(const PageRun&);

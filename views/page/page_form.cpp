@@ -63,7 +63,8 @@ std::string compactScript(const std::string& script) {
 std::string scriptOf(const PageForm& form) {
     std::vector<std::string> parts{"inflate.js", "run.js", "clock.js", "pens.js", "symbols.js",
         "cards.js", "card_diagrams.js", "messages.js", "scene.js", "stage.js", "timeline.js",
-        "charts.js", "descriptions.js", "stage_card.js", "diagrams.js", "player.js", "controls.js"};
+        "panel.js", "charts.js", "descriptions.js", "stage_card.js", "diagrams.js", "player.js",
+        "controls.js"};
     parts.insert(parts.end(), form.scripts.begin(), form.scripts.end());
     std::string text = "'use strict';\n{\n";
     for (const std::string& part : parts)
@@ -93,6 +94,7 @@ std::string finishedPage(const PageForm& form, const PagePhrases& phrases, PageV
     values["script-hash"] = hashOf(values["script"]);
     values["head"] = filled(resource("head.html"), values);
     values["player"] = filled(resource("player.html"), values);
+    values["side"] = filled(resource("side.html"), values);
     return filled(resource(form.markup), values);
 }
 

@@ -110,10 +110,11 @@ void addRuns(PageValues& values, const PagePhrases& phrases, const PageRequest& 
     values["data"] = packedText(content.json());
 }
 
-/// Of several runs, the first is the baseline of the others.
-void addAnswers(PageValues& values, const PageRequest& request, const std::vector<PageRun>& runs) {
-    const auto requireGoing = [&request] {
-        if (!request.goesOn(1))
+/// Of several runs, the first is the baseline of the others, and the last has the headline.
+void addAnswers(PageValues& values, const PageRequest& request, std::vector<PageRun>& runs) {
+    const auto keepGoing = [&request] { return request.goesOn(0); };
+    const auto requireGoing = [&keepGoing] {
+        if (!keepGoing())
             throw PageStopped();
     };
     const auto estimate = [&, direct = directAnswerEstimator()](const ModelInput& input) {
@@ -121,14 +122,22 @@ void addAnswers(PageValues& values, const PageRequest& request, const std::vecto
         return direct(input);
     };
     std::optional<ComparedRun> first;
-    for (const PageRun& run : runs) {
+    std::string others;
+    for (PageRun& run : runs) {
         ComparedRun results = readComparedRun(run.file, requireGoing);
         if (runs.size() > 1)
             results.baseline.reset();
-        const SetupAnswer answer = runAnswer(results, first ? &*first : nullptr, estimate);
-        values["sentence"] += "<p>"
-            + (runs.size() == 1 ? "" : "<b>" + escaped(nameOf(run)) + ":</b> ")
-            + escaped(pageSentence(run, answer)) + "</p>";
+        SetupAnswer answer = runAnswer(results, first ? &*first : nullptr, estimate);
+        answer.price = priceWithoutTraining(results, answer);
+        const QString name = runs.size() == 1 ? QString() : nameOf(run);
+        if (&run == &runs.back()) {
+            values["answer"] = pageAnswer(run, answer, name) + others;
+        } else {
+            others += "<p><b>" + escaped(name) + ":</b> " + escaped(pageSentence(run, answer))
+                + "</p>";
+            answer.baseline.reset(); // only the last run has a panel
+        }
+        run.result = pageResult(run, answer, keepGoing);
         if (!first)
             first = std::move(results);
     }
@@ -140,8 +149,6 @@ void addFrame(PageValues& values, const PageRequest& request, const std::vector<
     values["author"] = authorMarkup(request);
     values["kind"] = escaped(pageKind(first));
     values["still"] = pageStill(first);
-    values["learning"]
-        = escaped(pagePhrases().at(isRegression(first.scenario()) ? "loss" : "accuracy"));
     values["scenario-text"] = escaped(QString::fromStdString(scenarioToText(pageScenario(first))));
     values["key-list"] = pageKeys();
 }
@@ -149,14 +156,14 @@ void addFrame(PageValues& values, const PageRequest& request, const std::vector<
 } // namespace
 
 std::string pageText(const PageRequest& request) {
-    const std::vector<PageRun> runs = readRuns(request);
+    std::vector<PageRun> runs = readRuns(request);
     const PagePhrases phrases = pagePhrases();
-    PageForm form{"page.html", {}, {"run_page.js"}, {}};
+    PageForm form{"page.html", {}, {"epochs_chart.js", "chart_tabs.js", "run_page.js"}, {}};
     for (const PageRun& run : runs)
         form.hues.push_back(run.scenario().architecture.kind);
     PageValues values;
-    addRuns(values, phrases, request, runs);
     addAnswers(values, request, runs);
+    addRuns(values, phrases, request, runs);
     addFrame(values, request, runs);
     return finishedPage(form, phrases, std::move(values));
 }

@@ -19,6 +19,7 @@
 #include "views/portable/lesson/course.h"
 #include "views/portable/page/page_colors.h"
 #include "views/portable/page/page_symbols.h"
+#include "views/portable/panel/panel_choice.h"
 
 #include <functional>
 #include <new>
@@ -128,6 +129,9 @@ Json editedJson(const Json& request) {
                 .toStdString()},
         {"trainable", supports(scenario, Capability::Training)},
         {"controls", controlsJson(choices)}, {"layouts", playgroundLayouts(scenario)}};
+    if (request.value("control", "") == "fixed-batch") // it is still the same row of Tried
+        answer["link"] = request.at("scenario");
+    answer["prefersBars"] = setup.baseline && prefersBars(setup.baseline->scenario, scenario);
     answer.update(baselineJson(setup));
     return answer;
 }

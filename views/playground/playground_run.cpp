@@ -21,6 +21,7 @@
 #include "views/playground/playground_scenario.h"
 #include "views/portable/page/node_times.h"
 #include "views/portable/page/page_data.h"
+#include "views/portable/page/page_result.h"
 
 #include <QDir>
 #include <QStringList>
@@ -130,13 +131,11 @@ Json timeJson(const RunResult& result, const Scenario& whole, RunEffort effort) 
             medianWorkerShares(result.accounts, scenario.cluster.workers, result.end.cluster)}};
 }
 
-bool epochsDiffer(const RunResult& result) {
-    constexpr double notableFactor = 1.05;
-    if (result.epochs.empty())
-        return false;
-    const auto seconds = [](const EpochRow& epoch) { return (epoch.end - epoch.begin).seconds(); };
-    const auto [shortest, longest] = std::ranges::minmax(result.epochs, {}, seconds);
-    return seconds(longest) > notableFactor * seconds(shortest);
+/// For the panel and the chart. `facts` are empty unless the baseline has been simulated.
+SetupAnswer answerOfRun(const Scenario& scenario, double seconds, AnswerFacts facts) {
+    facts.scenario = scenario;
+    facts.own = {seconds};
+    return makeAnswer(facts);
 }
 
 /// @param wanted the steps of the whole run, if only a part was simulated
@@ -223,8 +222,8 @@ std::string playgroundRun(const Scenario& scenario, const PlaygroundRunOptions& 
     SceneContext context;
     if (options.setup && options.setup->baseline)
         context.baseline = options.setup->baseline->scenario;
-    const PageRun run = readPageRun(
-        simulation.recordPath, [] { return true; }, true, context);
+    PageRun run = readPageRun(
+        simulation.recordPath, [] { return true; }, false, context);
     if (run.empty())
         throw Error(PlaygroundText::tr("The run ended before its first step: %1")
                         .arg(QString::fromStdString(reasonOf(result)))
@@ -240,12 +239,12 @@ std::string playgroundRun(const Scenario& scenario, const PlaygroundRunOptions& 
         {"calculation", calculationLine(input, model, options.effort).toStdString()},
         {"extent", runExtent(result, wanted, options.effort).toStdString()},
         {"settings", mainSettings(scenario).join(QStringLiteral(", ")).toStdString()},
-        {"time", time}, {"epochsDiffer", epochsDiffer(result)},
-        {"epochs", epochLines(result, model)}, {"nodes", nodeLines(result)}};
+        {"time", time}, {"epochs", epochLines(result, model)}, {"nodes", nodeLines(result)}};
     if (facts.hint.offer)
         answer["offer"] = offerJson(*facts.hint.offer);
     if (simulation.train)
         answer["result"] = resultToJson(result);
+    run.result = pageResult(run, answerOfRun(scenario, time.at("seconds"), facts));
     const PageData page
         = pageData(run, animatedSteps(scenario, options), 1, [](double) { return true; });
     return "{\"page\":" + page.json + ',' + jsonText(answer).substr(1);

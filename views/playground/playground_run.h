@@ -30,7 +30,7 @@ struct PlaygroundRunOptions {
 
 /// A JSON object: "page" for the player, "hue", "complete" if all steps were simulated, "summary"
 /// and "extent" as sentences, its main "settings", the estimate's "calculation", the "time" with
-/// its "seconds" and the median worker's "shares", "epochsDiffer", the tables "epochs" and "nodes"
+/// its "seconds" and the median worker's "shares", the tables "epochs" and "nodes"
 /// as CSV lines, and after training the "result" of `ringside-cli simulate --json`. Throws
 /// ScenarioError and Error.
 std::string playgroundRun(const Scenario& scenario, const PlaygroundRunOptions& options);

@@ -3,6 +3,7 @@
 
 #include "engine/base/error.h"
 #include "engine/catalog/catalog.h"
+#include "engine/scenario/equivalence.h"
 #include "engine/scenario/schema/json_text.h"
 #include "engine/scenario/schema/scenario_json.h"
 #include "engine/scenario/workload.h"
@@ -70,7 +71,7 @@ ComparedSetup setupOfRequest(const nlohmann::json& request) {
     ScenarioRequest choices = ScenarioRequest::exactly(scenario);
     if (request.contains("choices"))
         if (auto made = ScenarioRequest::fromText(request.at("choices").get<std::string>());
-            scenarioOfRequest(made) == scenario)
+            haveSameSettings(scenarioOfRequest(made), scenario))
             choices = std::move(made);
     const auto linked = [&request](const char* key) -> std::optional<ScenarioRequest> {
         const std::string link = request.value(key, "");

@@ -6,19 +6,6 @@
 const conclusionOf = curve => (curve.answersQuestion ? curve.details : '');
 
 /**
- * Moves labels apart from the bottom upwards, and then back below the top.
- * @param {number[]} wanted ascending positions
- * @param {number} spacing
- * @param {Area} area
- */
-function spreadLabels(wanted, spacing, { top, bottom }) {
-  const places = [...wanted];
-  for (let i = places.length; i-- > 0;) places[i] = Math.min(places[i], (places[i + 1] ?? bottom + spacing) - spacing);
-  places.forEach((place, i) => { places[i] = Math.max(place, (places[i - 1] ?? top - spacing) + spacing); });
-  return places;
-}
-
-/**
  * @param {SvgPen} pen
  * @param {CurveData} curve
  * @param {Area} area

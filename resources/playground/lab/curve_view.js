@@ -40,17 +40,22 @@ class CurveView {
     if (this.data === data) this.data = { ...simulated, version: data.version };
   }
 
-  /** @param {boolean} hidden whether the learning curve takes its place */
-  draw(hidden) {
-    const curve = priceView.chart ?? (hidden || !this.data?.series.length ? undefined : this.data);
-    setText($('curve-title'), curve?.title ?? say.curve);
-    setText($('curve-source'), curve?.source ?? '');
+  /** @returns {ChartTab[]} none without a curve */
+  get tabs() {
+    const { data } = this, isScaling = !data?.answersQuestion && (this.axis ?? 'cluster.workers') === 'cluster.workers';
+    return data?.series.length ? [{ id: 'curve', name: isScaling ? say.scaling : say.curve, draw: () => this.#draw(data) }] : [];
+  }
+
+  /** @param {CurveData} curve */
+  #draw(curve) {
+    setText($('curve-title'), curve.title);
+    setText($('curve-source'), curve.source);
     const asked = /** @type {HTMLSelectElement} */ ($('control-preset')).selectedOptions[0]?.text;
-    setText($('conclusion'), curve?.answersQuestion ? `${asked} ${conclusionOf(curve)}` : '');
-    const recorded = this.#showsRecorded ? curve?.recorded : null;
-    $('recorded').hidden = !curve?.recorded;
+    setText($('conclusion'), curve.answersQuestion ? `${asked} ${conclusionOf(curve)}` : '');
+    const recorded = this.#showsRecorded ? curve.recorded : null;
+    $('recorded').hidden = !curve.recorded;
     $('recorded').setAttribute('aria-pressed', String(this.#showsRecorded));
-    setText($('curve-note'), priceView.chart || !curve ? '' : recorded?.note ?? (curve.pending ? say.simulating : curve.note));
-    putFittedChart('curve', curve ? curveChart({ ...curve, recorded }) : emptyChart);
+    setText($('curve-note'), recorded?.note ?? (curve.pending ? say.simulating : curve.note));
+    putFittedChart('curve', curveChart({ ...curve, recorded }));
   }
 }

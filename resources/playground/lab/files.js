@@ -61,13 +61,13 @@ const simulatedTitle = title => `${title} (${say.simulated})`;
 /** What the drawn runs are. */
 const runNotes = () => shell.slots.map(({ run }, i) => (shell.slots.length > 1 ? `${'AB'[i]}: ` : '') + run.settings);
 
-/** @param {HTMLElement} figure a card with a chart */
-function saveChart(figure) {
-  const chart = /** @type {SVGSVGElement} */ (figure.querySelector('.chart svg')), id = chart.parentElement?.id ?? '';
-  const title = [...figure.querySelectorAll('figcaption :is(h2, p)')].map(part => part.textContent).join(', ');
-  const curve = priceView.chart ?? curveView.data, showsRecorded = $('recorded').getAttribute('aria-pressed') === 'true';
-  if (id === 'curve' && curve) return saveSvg(id, title, chart, [], [conclusionOf(curve), curve.settings, (showsRecorded && curve.recorded?.note) || curve.note]);
-  saveSvg(id, simulatedTitle(title), chart, id === 'learning' ? [] : stateKey(), runNotes());
+/** Saves the chart on screen. */
+function saveChart() {
+  const id = chartTabs.shown, pane = $(`${id}-pane`), chart = /** @type {SVGSVGElement} */ (pane.querySelector('.chart svg'));
+  const title = pane.querySelector('h2')?.textContent ?? '', showsRecorded = $('recorded').getAttribute('aria-pressed') === 'true';
+  const curve = id === 'curve' ? curveView.data : id === 'learning' && title.startsWith(`${priceView.chart?.title},`) && priceView.chart;
+  if (curve) saveSvg('curve', title, chart, [], [conclusionOf(curve), curve.settings, (showsRecorded && curve.recorded?.note) || curve.note]);
+  else saveSvg(id, simulatedTitle(title), chart, [], [pane.querySelector('.foot')?.textContent ?? '', ...runNotes()]);
 }
 
 /** @param {'epochs' | 'nodes'} table */
@@ -127,8 +127,11 @@ function connectFiles(lab) {
     if (drawing && !$('schedule').hidden) saveSvg('schedule', simulatedTitle(say.schedule), drawing, legendKey($('schedule')), runNotes());
     else setText($('done'), say['no-schedule']);
   };
-  for (const figure of document.querySelectorAll('figure'))
-    figure.querySelector('button')?.addEventListener('click', () => saveChart(figure));
+  $('svg-chart').onclick = saveChart;
+  $('svg-panel').onclick = () => {
+    const drawing = /** @type {SVGSVGElement} */ ($('panel').querySelector('.drawing svg'));
+    saveSvg('workers', simulatedTitle($('headline').textContent ?? ''), drawing, legendKey($('panel')), runNotes());
+  };
   $('csv-epochs').onclick = () => saveCsv('epochs');
   $('csv-nodes').onclick = () => saveCsv('nodes');
 }

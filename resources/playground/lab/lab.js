@@ -20,7 +20,7 @@ class Lab {
   /** Whether A is the baseline of B, and follows it. An edit of A ends that. */
   #isPair = shell.address.has('pair') && shell.slots.length === 1;
   #controls = new ScenarioControls(this.edited.scenario.controls, (control, option, continues) => this.#choose(control, option, continues),
-    ({ id, axis }, typed) => this.#enqueue({ request: { control: id, typed }, failure: say.unchanged, continues: false, onApplied: () => { curveView.axis = axis; } }));
+    ({ id, axis }, typed) => this.#enqueue({ request: { control: id, typed }, failure: say.unchanged, continues: false, onApplied: () => this.#followSlider(axis) }));
   #tried = new TriedList(shell.address.getAll('tried'), request => this.#changeSetup(request));
   /** The scenario before the latest choice. All positions of a moving slider start from it. */
   #beforeChoice = this.edited.scenario;
@@ -31,7 +31,11 @@ class Lab {
   get #answered() { return this.#isPair && shell.slots[1]?.scenario.baseline ? shell.slots.slice(1) : shell.slots; }
 
   start() {
-    $('train').onclick = () => (this.#training ? this.#stopBackground() : this.#train());
+    $('train').onclick = () => {
+      if (this.#training) return this.#stopBackground();
+      [priceView.isOpen, chartTabs.wanted] = [false, 'learning'];
+      this.#train();
+    };
     $('recorded').onclick = () => curveView.toggleRecorded();
     $('compare').onclick = () => this.#rearrange(() => (shell.slots.length > 1 ? this.#endComparison() : this.#beginPair()));
     for (const id of ['compare-two', 'to-pair'])
@@ -51,6 +55,10 @@ class Lab {
       this.editedIndex = shell.slots.length - 1;
       this.change(offer.request);
     };
+    connectLayout();
+    const { address } = shell; // links of earlier releases name no chart
+    chartTabs.wanted = address.get('chart') ?? (address.has('price') || address.has('trained') ? 'learning' : address.has('axis') || address.has('question') ? 'curve' : '');
+    chartTabs.onChoose = () => { drawCharts(); this.#saveAddress(); };
     connectDisclosures(() => this.#saveAddress());
     connectWorkers((slot, slow) => { this.editedIndex = slot; this.change({ slow }); });
     connectFiles(this);
@@ -58,10 +66,9 @@ class Lab {
     $('suggestion').hidden = shell.address.has('scenario');
     this.#tried.select(this.edited.scenario, false);
     const wasTrained = shell.address.has('trained');
-    if (this.#isPair) {
-      showRuns(false); // the player starts before the baseline is simulated
-      this.#rearrange(() => this.#beginPair());
-    }
+    if (this.#isPair || address.has('fixed')) showRuns(false); // the player starts before these changes are simulated
+    if (this.#isPair) this.#rearrange(() => this.#beginPair());
+    if (address.has('fixed')) this.change({ control: 'fixed-batch', index: 1 });
     (this.#applying ?? this.#showChange()).then(() => { if (wasTrained) this.#train(); });
     play(!calm.matches);
   }
@@ -78,9 +85,19 @@ class Lab {
         this.#endComparison();
         [priceView.isOpen, this.#tried.rows] = [false, []];
       }
-      if (id === 'preset' || axis) curveView.axis = axis || null;
+      if (id === 'preset') [curveView.axis, chartTabs.wanted] = [null, curveView.question ? 'curve' : ''];
+      if (axis) this.#followSlider(axis);
     };
     this.#enqueue({ request: { control: id, index: option, value: values[option] }, failure: say.unchanged, continues, onApplied });
+  }
+
+  /**
+   * The workers are a choice of the Run tab. Any other slider asks "what if", and the curve along it answers.
+   * @param {string} axis
+   */
+  #followSlider(axis) {
+    curveView.axis = axis;
+    if (axis !== 'cluster.workers') chartTabs.wanted = 'curve';
   }
 
   /**
@@ -197,7 +214,8 @@ class Lab {
     const { baseline, undone, rival } = first.scenario;
     const values = { scenario: first.scenario.link, compare: second?.scenario.link, pair: this.#isPair ? '1' : '', axis: curveView.axis, question: curveView.question,
       baseline, undone, rival, before: '', price: priceView.isOpen ? '1' : '', trained: slots.some(slot => slot.effort === 'train') ? '1' : '',
-      why: $('calculation').hidden ? '' : '1', details: $('details').hidden ? '' : '1', tried: '' };
+      why: $('calculation').hidden ? '' : '1', details: $('details').hidden ? '' : '1', tried: '',
+      fixed: first.scenario.controls.some(({ id, index }) => id === 'fixed-batch' && index) ? '1' : '', chart: chartTabs.wanted || (curveView.axis ? 'epochs' : '') };
     if (!$('suggestion').hidden) values.scenario = '';
     for (const [key, value] of Object.entries(values)) if (value) address.set(key, value); else address.delete(key);
     if (rows.length > 1) for (const row of rows) address.append('tried', row.scenario);

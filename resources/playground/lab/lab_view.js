@@ -2,50 +2,17 @@
 /// <reference path="../player.d.ts" />
 // Shows the runs of the one or two scenarios in the player and the charts.
 
-/** @type {Chart} */
-const emptyChart = width => new SvgPen(width, 0);
 const curveView = new CurveView(), priceView = new PriceView();
 
-/**
- * A chart that takes the height that the layout gives it.
- * @param {string} id
- * @param {Chart} chart
- */
-const putFittedChart = (id, chart) => putChart(id, width => chart(width, ($(id).clientHeight - 8) / zoom), 0);
-
-/**
- * The waiting of the last scenario on screen: one cell per node.
- * @type {Chart}
- */
-function waitingStrip(width, height) {
-  const run = runs[runs.length - 1], { rows } = run.bars, pen = new SvgPen(width, height);
-  const servers = rows.length - run.workers, serverWidth = Math.min(100, width / 2 / Math.max(1, servers));
-  const pitch = Math.min(110, (width - servers * serverWidth) / run.workers);
-  colour = run.colours;
-  rows.forEach(([name, shares, , text], node) => {
-    const own = node < run.workers ? pitch : serverWidth, left = Math.min(node, run.workers) * pitch + Math.max(0, node - run.workers) * serverWidth;
-    const every = node < run.workers ? Math.ceil(30 / pitch) : 1, slow = isStraggler(run.rounds, node);
-    paintShares(pen, shares, [left, 18, 0.9 * own, 12]);
-    if (node % every || (node < run.workers && node + every > run.workers)) return;
-    if (slow) pen.fill(box(left, 1, widthOf(name, 12, true) + 4, 15, 3), colour['culprit-ink']);
-    pen.text(name, left + (slow ? 2 : 0), 8, 12, slow ? colour.panel : colour.text, true);
-    pen.text(fitted(text, 12, false, every * own + 2), left, 39, 12, colour.text);
-  });
-  pen.result = withRunName(run, describeBars(run));
-  return pen;
-}
-
 function drawCharts() {
-  const isTrained = !priceView.chart && runs.some(run => run.learning.length);
-  setText($('learning-name'), lead.accuracy ? say.accuracy : say.loss);
-  setText($('waiting-name'), (runs.length > 1 ? 'B: ' : '') + say.waiting);
-  putChart('waiting', waitingStrip, 47);
-  putChart('learning', emptyChart, 0);
-  curveView.draw(isTrained);
-  learning = putFittedChart('learning', isTrained ? learningChart : emptyChart);
-  if ($('details').hidden) return;
-  putChart('workers', workersChart, runs.length > 1 ? 70 : Math.min(170, 20 + 22 * lead.bars.rows.length));
-  putChart('epochs', shell.slots.some(slot => slot.run.epochsDiffer) ? epochChart : emptyChart, 170);
+  const { chart } = priceView, tabs = [...epochsTab(), ...curveView.tabs, { id: 'tried', name: say.tried, draw: showCurrentTriedRow }];
+  const isTrained = runs.some(run => run.learning.length);
+  if (chart && (priceView.isOpen || !isTrained)) tabs.push(learningTab(`${chart.title}, ${chart.source}`, curveChart(chart)));
+  else if (isTrained) tabs.push(learningTab());
+  chartTabs.show(tabs);
+  $('svg-panel').hidden = $('panel').hidden;
+  $('svg-chart').style.visibility = chartTabs.shown === 'tried' ? 'hidden' : '';
+  drawMoment();
 }
 
 /**
@@ -67,9 +34,7 @@ function showRuns(keepsPlace) {
   const { slots } = shell, several = slots.length > 1, before = lead;
   page.hues = slots.map(slot => slot.run.hue);
   runs = (several ? comparedRuns() : [slots[0].run.page]).map((data, place) => new Run(data, place));
-  // Contributions are shown for the leading run. One that could end before the other must not lead.
-  lead = runs.filter(run => run.handsIn && run.rounds.length < run.count).pop()
-    ?? runs.reduce((longest, run) => run.length > longest.length ? run : longest);
+  lead = runs.reduce((longest, run) => run.length > longest.length ? run : longest);
   if (several && stages.length === 1) stages.push(new Stage(runs[0], $('stages').appendChild(stages[0].card.cloneNode(true))));
   if (!several) stages.splice(1).forEach(stage => stage.card.remove());
   stages.forEach((stage, i) => stage.take(runs[i]));
@@ -86,6 +51,8 @@ function showRuns(keepsPlace) {
     index = 0;
     moment = openingMoment();
   }
+  // Rows that bars are about to replace would flicker.
+  $('panel').classList.toggle('pending', slots[slots.length - 1].effort === 'quick' && slots[slots.length - 1].scenario.prefersBars);
   learning = lanes = null;
   setTheme();
   show(index, moment);
@@ -110,7 +77,21 @@ function connectDisclosures(onToggle) {
     };
   }
   // The headline's lines decide how much height is left for the picture.
-  new ResizeObserver(() => requestAnimationFrame(setTheme)).observe($('answer'));
+  const observer = new ResizeObserver(() => requestAnimationFrame(setTheme));
+  for (const part of $('answer').children) observer.observe(part);
+}
+
+/** On a phone, the answer and the picture come first, also for the Tab key. */
+function connectLayout() {
+  const wide = matchMedia('(min-width: 56.25em)');
+  wide.onchange = () => {
+    if (wide.matches) $('answer').before($('settings')); else $('show').after($('settings'));
+    $(wide.matches ? 'headline' : 'warnings').after($('disclosures'));
+  };
+  wide.dispatchEvent(new Event('change'));
+  $('panel').dataset.pending = say.simulating;
+  $('chart-bar').append($('svg-chart'));
+  $('charts').append(...$('more-charts').children);
 }
 
 /** @param {(slot: number, worker: number) => void} onTap */

@@ -3,7 +3,7 @@
 
 /** The line under the headline: what the result costs in accuracy or memory. A worker of its own trains seed after seed. */
 class PriceView {
-  /** Whether the learning curves replace the curve of the times. */
+  /** Whether the curves of all seeds replace those of the runs that *Train* has trained. */
   isOpen = shell.address.has('price');
   /** @type {PriceAnswer | undefined} */
   #answer;
@@ -16,17 +16,17 @@ class PriceView {
   /** @returns {CurveData | undefined} */
   get chart() {
     const { chart, text } = this.#answer ?? {};
-    return this.isOpen && chart ? { ...chart, note: text ?? '' } : undefined;
+    return chart ? { ...chart, note: text ?? '' } : undefined;
   }
 
-  /** @param {() => void} onToggle */
-  connect(onToggle) {
+  /** @param {() => void} onOpen */
+  connect(onOpen) {
     $('price').onclick = () => {
       const isOffer = this.#answer?.isLong && !this.#answer.chart;
-      this.isOpen = isOffer || !this.isOpen;
+      [this.isOpen, chartTabs.wanted] = [true, 'learning'];
       if (isOffer) this.#refine(true); else this.#draw();
-      if (this.chart) $('curve').scrollIntoView({ block: 'nearest' });
-      onToggle();
+      if (this.chart) $('charts').scrollIntoView({ block: 'nearest' });
+      onOpen();
     };
   }
 
@@ -73,7 +73,6 @@ class PriceView {
     setText($('price-method'), this.#answer?.explanation ?? '');
     line.hidden = !text;
     line.toggleAttribute('disabled', !chart && !missing.length);
-    line.setAttribute('aria-expanded', String(Boolean(this.chart)));
     if (!missing.length) setText($('price-said'), text);
     drawCharts();
   }

@@ -1,6 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 /// <reference path="../player.d.ts" />
 
+function showCurrentTriedRow() {
+  const list = $('tried-rows'), current = /** @type {HTMLElement | undefined} */ ([...list.querySelectorAll('[aria-pressed=true]')].pop());
+  if (current) list.scrollTop = current.offsetTop + current.offsetHeight - list.clientHeight;
+}
+
 /** The scenarios that were on screen, oldest first, and the headline that compares the shown one with its baseline. */
 class TriedList {
   static #mostRows = 8;
@@ -77,8 +82,7 @@ class TriedList {
     const list = $('tried-rows'), focused = [...list.children].findIndex(row => row === document.activeElement);
     list.replaceChildren(...answer.rows.map((texts, i) => this.#rowElement(shownRows[i], texts, own)));
     /** @type {HTMLElement | undefined} */ (list.children[focused])?.focus();
-    const current = /** @type {HTMLElement} */ (list.children[shownRows.indexOf(own[own.length - 1])]);
-    list.scrollTop = current.offsetTop + current.offsetHeight - list.clientHeight;
+    showCurrentTriedRow();
   }
 
   /**

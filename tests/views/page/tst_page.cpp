@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // What a page holds, without a browser.
+#include "engine/answer/run_answer.h"
 #include "engine/catalog/catalog.h"
+#include "engine/compare/compared_run.h"
 #include "engine/scenario/schema/scenario_json.h"
 #include "tests/support/adapted.h"
 #include "tests/support/tier.h"
@@ -9,6 +11,7 @@
 #include "views/page/page_export_form.h"
 #include "views/page/page_writer.h"
 #include "views/portable/page/page_choice.h"
+#include "views/portable/page/page_data.h"
 #include "views/portable/page/page_run.h"
 #include "views/words/window_language.h"
 
@@ -127,24 +130,29 @@ private slots:
         PageRequest request;
         request.runs = {recorded(scenarioFromJson(builtInScenarios().front().text), "first-run")};
         const QByteArray page = pageOf(request);
-        QVERIFY2(page.size() < 177'000, qPrintable(QString::number(page.size())));
+        QVERIFY2(page.size() < 187'000, qPrintable(QString::number(page.size())));
         const qsizetype player = block(page, "<script>", "</script>").size();
-        QVERIFY2(player < 102'000, qPrintable(QString::number(player)));
+        QVERIFY2(player < 110'000, qPrintable(QString::number(player)));
         const qsizetype still = block(page, "<noscript>", "</noscript>").size();
         QVERIFY2(still > 2000 && still < 50'000, qPrintable(QString::number(still)));
     }
 
-    void aDeadWorkerDoesNotShortenTheEpochBars() {
+    void theRingIsClosedAroundDeadWorkers() {
         const Scenario scenario = withSettings(scenarioFromJson(builtInScenarios().front().text),
-            {"training.epochs=2", "architecture.kind=eager-solo", "architecture.on_death=continue",
+            {"training.epochs=1", "architecture.kind=eager-solo", "architecture.on_death=continue",
                 R"(faults=[{"at":{"step":20},"node":"worker-3","action":"kill"}])"});
-        const PageRun run = readPageRun(recorded(scenario, "death.ringside"), [] { return true; });
-        double seconds = 0;
-        for (const auto& epoch : run.epochStates)
-            seconds += epoch[0] + epoch[1] + epoch[2] + epoch[3];
-        QVERIFY2(std::abs(seconds / run.length().seconds() - 1) < 0.03,
-            qPrintable(QString::number(seconds)));
+        PageRun run = readPageRun(recorded(scenario, "death.ringside"), [] { return true; });
+        run.result = pageResult(run, runAnswer(readComparedRun(run.file)));
+        const auto data
+            = nlohmann::json::parse(pageData(run, {}, 1, [](double) { return true; }).json);
+        QVERIFY(data["waits"]["rows"][3]["text"] == "dead");
+        QVERIFY(std::ranges::any_of(data["layouts"][0]["links"],
+            [](const nlohmann::json& link) { return link[0] == 2 && link[1] == 0; }));
+        // A fifth entry in a heading keeps the centre empty, which that link crosses.
+        QCOMPARE(data["rounds"].back()[7].back()[1].size(), 5);
+        QCOMPARE(data["rounds"].front()[7].back()[1].size(), 4);
     }
+
     void everyKindKeepsItsSize_data() {
         QTest::addColumn<Scenario>("scenario");
         QTest::addColumn<int>("most");
@@ -157,8 +165,8 @@ private slots:
                 << (splitsModel(kind.kind) ? adaptedTo(scenario, kind.kind) : scenario)
                 << (splitsModel(kind.kind)                        ? 300'000
                            : updatesOnArrival(kind.kind)          ? 240'000
-                           : kind.topology == Topology::Hypercube ? 190'000
-                                                                  : 175'000);
+                           : kind.topology == Topology::Hypercube ? 198'000
+                                                                  : 183'000);
         }
         scenario.architecture.kind = ArchitectureKind::Ring;
         scenario.cluster.workers = 24;

@@ -10,6 +10,7 @@
 #include "tests/support/tier.h"
 #include "views/charts/run_figures.h"
 #include "views/charts/run_tally.h"
+#include "views/charts/worker_waits.h"
 #include "views/playground/playground.h"
 #include "views/playground/playground_controls.h"
 #include "views/playground/playground_scenario.h"
@@ -127,13 +128,13 @@ private slots:
         QVERIFY(!run.contains("result"));
     }
 
-    void barsAndTimeEqualTheDesktops_data() {
+    void waitsAndTimeEqualTheDesktops_data() {
         QTest::addColumn<int>("architecture");
         for (int index = 0; const Architecture& row : catalog())
             QTest::newRow(std::string(row.id).c_str()) << index++;
     }
 
-    void barsAndTimeEqualTheDesktops() {
+    void waitsAndTimeEqualTheDesktops() {
         QFETCH(const int, architecture);
         Scenario start = scenarioFromLink("one-slow-worker");
         start.training.epochs = 1;
@@ -142,26 +143,22 @@ private slots:
                   .adapted()
                   .scenario;
         const DesktopRun desktop(scenario);
-        const FigureBars bars = withoutCauses(waitingFigure(desktop.store, &desktop.totals)).bars;
+        const WaitRows waits = WorkerWaits::ofPhase(desktop.store, desktop.totals, 0, {}, {});
         const Json run
             = ask({{"op", "run"}, {"scenario", scenarioLink(scenario)}, {"effort", "full"}});
-        const Json& rows = run["page"]["bars"]["rows"];
-        QCOMPARE(std::ssize(rows), bars.rows.size());
-        for (qsizetype index = 0; const Json& row : rows) {
-            QCOMPARE(QString::fromStdString(row[0]), bars.rows[index]);
-            for (std::size_t part = 0; part < 3; ++part)
-                QVERIFY(std::abs(row[1][part].get<double>()
-                            - bars.parts[part].values[index] / bars.whole)
-                    < 1e-3);
-            QCOMPARE(QString::fromStdString(row[2]),
-                bars.parts[index < scenario.cluster.workers ? 2 : 1].labels[index]);
-            ++index;
+        const Json& shown = run["page"]["waits"];
+        QCOMPARE(QString::fromStdString(shown["headings"][0]), waits.headings().first());
+        QCOMPARE(shown["rows"].size(), waits.workers.size());
+        for (std::size_t index = 0; const WorkerWait& worker : waits.workers) {
+            const Json& row = shown["rows"][index++];
+            QCOMPARE(QString::fromStdString(row["description"]), waits.description(worker));
+            QVERIFY(std::abs(row["own"].get<double>() - worker.seconds / waits.fullBar) < 2e-3);
         }
         QCOMPARE(run["time"]["seconds"].get<double>(),
             desktop.totals.phases.front().epochSeconds.value_or(0));
     }
 
-    void curvesEqualTheDesktops_data() { barsAndTimeEqualTheDesktops_data(); }
+    void curvesEqualTheDesktops_data() { waitsAndTimeEqualTheDesktops_data(); }
     void curvesEqualTheDesktops() {
         QFETCH(const int, architecture);
         Scenario start = scenarioFromLink("first-run");

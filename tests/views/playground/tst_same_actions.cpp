@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The same actions must give the same setup and baseline on the desktop and in the playground.
+// The same actions must give the same setup, baseline and answer in both programs.
+#include "engine/answer/simulated_result.h"
 #include "engine/scenario/cluster/compute_times.h"
 #include "engine/scenario/schema/scenario_json.h"
 #include "tests/support/tier.h"
@@ -79,6 +80,27 @@ class SameActionsTest : public QObject {
         paths.removeAll("notes");
         return paths.join(", ");
     }
+    /// With the requests of the page's script.
+    QString headline(const Json& state) {
+        const auto ask = [this](const Json& request) {
+            return Json::parse(m_playground.answer(request.dump()));
+        };
+        const auto rowOf = [&ask](const Json& link) {
+            const Json run
+                = ask({{"op", "run"}, {"scenario", link}, {"effort", "full"}, {"onlyTime", true}});
+            return Json{{"scenario", link}, {"time", run.at("time")}, {"isFinal", true}};
+        };
+        Json request{{"op", "tried"}, {"rows", Json::array()}, {"shown", rowOf(state["link"])}};
+        for (const char* key : {"choices", "baseline", "undone", "rival"})
+            request["shown"][key] = state[key];
+        if (!state.value("baseline", "").empty())
+            request["baseline"] = rowOf(state["baseline"]);
+        const Json answer = ask(request);
+        QString text;
+        for (const Json& part : answer.at("headline"))
+            text += QString::fromStdString(part);
+        return text;
+    }
 
 private slots:
     void randomActionsGiveOnePair() {
@@ -86,7 +108,7 @@ private slots:
         const std::map<std::string, Slider> sliders{{"workers", Slider::Workers},
             {"bandwidth", Slider::Bandwidth}, {"latency", Slider::Latency},
             {"batch", Slider::Batch}};
-        int compared = 0;
+        int compared = 0, answers = 0;
         for (std::size_t start = 0; start < questions.size(); ++start) {
             if (questions[start].question.result == WhatIfResult::Memory)
                 continue; // the playground opens it with its best layout
@@ -132,9 +154,25 @@ private slots:
                                                 : differences(baseline->request.adapted().scenario,
                                                     scenarioFromLink(state["baseline"]));
                 QVERIFY2(other.isEmpty(), told("baseline: " + other));
+                if (action % 4 == 0) { // it simulates both
+                    const QString expected
+                        = makeAnswer(simulatedFacts(desktop.setup, false)).headline();
+                    const QString shown = headline(state);
+                    QVERIFY2(shown == expected, told(shown + " instead of " + expected));
+                    ++answers;
+                }
             }
         }
-        QVERIFY2(compared > 40, qPrintable(QString::number(compared)));
+        QVERIFY2(compared > 40 && answers > 10,
+            qPrintable(QString("%1, %2").arg(compared).arg(answers)));
+    }
+
+    void fixingTheBatchKeepsTheRowOfTried() {
+        const Json before = edit(firstRun(), {{"control", "workers"}, {"typed", "8"}});
+        for (const Json& state : {firstRun(), before}) {
+            const Json fixed = edit(state, {{"control", "fixed-batch"}, {"index", 1}});
+            QCOMPARE(QString::fromStdString(fixed["link"]), QString::fromStdString(state["link"]));
+        }
     }
 
     void aTypedValueKeepsItsUnitOrIsRefused() {

@@ -2,6 +2,8 @@
 #include "views/portable/figure/epoch_lines.h"
 
 #include "engine/answer/simulated_result.h"
+#include "engine/library/measurement.h"
+#include "engine/prediction/estimator.h"
 #include "engine/scenario/equivalence.h"
 #include "engine/scenario/workload.h"
 #include "engine/setup/result_names.h"
@@ -17,6 +19,18 @@ namespace {
 struct EpochLinesText {
     Q_DECLARE_TR_FUNCTIONS(ProgressFigure)
 };
+
+/// Without its faults, and with the compute time that it had.
+std::optional<double> modelSecondsOfRun(const RunStore& store, const EpochProgress& progress) {
+    const std::optional<RunRow>& run = store.run();
+    if (!run)
+        return std::nullopt;
+    Scenario settings = store.phases()[progress.settingsPhase()].scenario;
+    clearPlans(settings);
+    const std::optional<ModelInput> input = modelInputOfRun(settings, *run, store.host());
+    return input ? std::optional(directAnswerEstimator()(*input).wholeEpochSeconds())
+                 : std::nullopt;
+}
 
 } // namespace
 
@@ -36,7 +50,9 @@ std::optional<ModelInput> baselineLineInput(
 ProgressLines linesOfAnswer(
     const RunStore& store, const EpochProgress& progress, const SetupAnswer& answer) {
     const Scenario& setup = answer.own.scenario;
-    if (!isHeadlineModelled(store, progress, setup) || !answer.own.value)
+    if (!isHeadlineModelled(store, progress, setup))
+        return {modelSecondsOfRun(store, progress)};
+    if (!answer.own.value)
         return {};
     if (answer.baseline && baselineLineInput(progress, setup, answer.baseline->scenario))
         return {answer.own.value, answer.baseline->value, answer.baseline->scenario};

@@ -18,12 +18,6 @@ struct NodeTimesText {
 
 } // namespace
 
-NodeTimes workerTimes(const NodeAccount& account, double wholeSeconds) {
-    return {{(account.compute + account.update).seconds(), account.exposedCommunication.seconds(),
-                account.wait.seconds()},
-        {}, NodeTimesText::tr("waits %1").arg(shareText(account.wait.seconds() / wholeSeconds))};
-}
-
 NodeTimes serverTimes(std::array<double, 3> seconds, Time receiving, double wholeSeconds) {
     const double moved = std::min(receiving.seconds(), seconds[2]);
     seconds[1] += moved;

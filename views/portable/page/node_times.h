@@ -10,16 +10,14 @@
 
 namespace ringside {
 
-/// A node's row in *Time per worker* without the causes of waiting.
+/// A server's row in *Time per worker* without the causes of waiting.
 struct NodeTimes {
     std::array<double, 3> seconds{}; ///< computing, sending and waiting
-    QString sendingText, waitingText; ///< "link busy 79 %" and "idle 21 %"; "" and "waits 5 %"
+    QString sendingText, waitingText; ///< "link busy 79 %" and "idle 21 %"
 };
 
-/// The texts give shares of `wholeSeconds`.
-NodeTimes workerTimes(const NodeAccount&, double wholeSeconds);
 /// A server waits while its link receives, but is not idle then. `receiving` is that part of its
-/// wait, which counts as sending.
+/// wait, which counts as sending. The texts give shares of `wholeSeconds`.
 NodeTimes serverTimes(std::array<double, 3> seconds, Time receiving, double wholeSeconds);
 
 /// The fractions of the median worker's time in which it computes, sends and waits. A worker that

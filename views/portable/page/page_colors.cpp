@@ -17,7 +17,8 @@ std::string colours(const Theme& theme, const std::vector<ArchitectureKind>& hue
     const std::pair<const char*, QColor> shared[]{{"window", theme.window},
         {"border", theme.border}, {"track", theme.track}, {"ink", theme.ink},
         {"culprit", theme.culprit}, {"culprit-ink", theme.legible(theme.culprit, 4.5)},
-        {"grid", theme.grid}, {"field-border", theme.legible(theme.border, 3.3)}};
+        {"grid", theme.grid}, {"price", priceColour(theme.dark)},
+        {"field-border", theme.legible(theme.border, 3.3)}};
     for (std::size_t ink = 0; ink < inkNames.size(); ++ink)
         add(std::string(inkNames[ink]), colorOf(Ink(ink), theme));
     for (const auto& [name, colour] : shared)

@@ -1,21 +1,15 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/portable/page/page_data.h"
 
-#include "engine/library/measurement.h"
-#include "engine/prediction/epoch_estimate.h"
-#include "engine/prediction/estimator.h"
 #include "engine/scenario/cluster/topology.h"
 #include "engine/scenario/code/script_trace.h"
 #include "engine/scenario/sample_count.h"
 #include "engine/scenario/schema/json_text.h"
-#include "engine/scenario/whole_epoch.h"
 #include "engine/scenario/workload.h"
-#include "engine/setup/source_text.h"
 #include "engine/words/catalog_words.h"
 #include "engine/words/change_words.h"
 #include "engine/words/number_text.h"
 #include "views/portable/moment/stage_words.h"
-#include "views/portable/page/node_times.h"
 #include "views/portable/page/page_choice.h"
 #include "views/portable/page/page_packing.h"
 #include "views/portable/page/page_symbols.h"
@@ -44,14 +38,6 @@ double tenth(double value) {
 Json boxOf(const QRectF& box, const QPointF& origin) {
     return Json::array({tenth(box.x() - origin.x()), tenth(box.y() - origin.y()),
         tenth(box.width()), tenth(box.height())});
-}
-
-/// Seconds by state, to a hundredth of a millisecond.
-Json secondsData(std::vector<std::array<double, 5>> rows) {
-    for (auto& row : rows)
-        for (double& seconds : row)
-            seconds = std::round(seconds * 1e5) / 1e5;
-    return rows;
 }
 
 Json lineData(const QLineF& line, const QPointF& origin) {
@@ -114,7 +100,7 @@ Json metricsData(const CardMetrics& card) {
 }
 
 /// Places of everything on the stage, counted from its body's corner.
-Json layoutData(const PageRun& run, const StageLayout& layout) {
+Json layoutData(const PageRun& run, const StageLayout& layout, const std::set<Link>& used) {
     const QPointF origin = layout.body.topLeft();
     Json cards = Json::array(), links = Json::array(), trunks = Json::array();
     for (const CardPlace& card : layout.cards)
@@ -129,14 +115,15 @@ Json layoutData(const PageRun& run, const StageLayout& layout) {
         reserved.push_back(boxOf(rect, origin));
     for (const QLineF& trunk : layout.trunks)
         trunks.push_back(lineData(trunk, origin));
-    for (const Link& link : run.links)
+    for (const Link& link : used)
         for (const int tree : {0, 1}) {
             const QLineF path = layout.path(link, tree).translated(-origin);
             const bool there
                 = (layout.hasTrees() || tree == 0) && !layout.path(link, tree).isNull();
             if (there)
                 links.push_back(Json::array({link.from, link.to, tenth(path.x1()), tenth(path.y1()),
-                    tenth(path.x2()), tenth(path.y2()), tree, int(layout.isBetweenRacks(link))}));
+                    tenth(path.x2()), tenth(path.y2()), tree, int(layout.isBetweenRacks(link)),
+                    int(!run.links.contains(link))}));
         }
     return {{"w", layout.body.width()}, {"h", layout.body.height()}, {"cards", cards},
         {"links", links}, {"middle", boxOf(layout.middle, origin)},
@@ -248,42 +235,6 @@ Json learningData(const PageRun& run, const PageRounds& rounds) {
     return points;
 }
 
-/// The rows of *Time per worker*: name, the shares of computing, sending and waiting, the text
-/// beside the bar, and its short form.
-Json barsData(const PageRun& run) {
-    const std::vector<NodeAccount>& accounts = run.store.accounts();
-    double whole = std::max(run.length().seconds(), 1e-12);
-    for (const NodeAccount& node : accounts)
-        whole = std::max(
-            whole, (node.compute + node.update + node.exposedCommunication + node.wait).seconds());
-    const auto rowOf = [whole](const QString& name, const NodeTimes& times) {
-        Json shares = Json::array();
-        for (const double seconds : times.seconds)
-            shares.push_back(std::round(seconds / whole * 1e4) / 1e4);
-        const bool isServer = !times.sendingText.isEmpty();
-        return Json::array({name.toStdString(), shares,
-            (isServer ? times.sendingText : times.waitingText).toStdString(),
-            (isServer ? times.sendingText : shareText(times.seconds[2] / whole)).toStdString()});
-    };
-    Json rows = Json::array();
-    NodeAccount mean;
-    const auto add = [&](Time NodeAccount::*part, const NodeAccount& node) {
-        mean.*part += Time::fromSeconds((node.*part).seconds() / run.workers());
-    };
-    for (const NodeAccount& node : accounts) {
-        NodeTimes times = workerTimes(node, whole);
-        const auto rank = static_cast<std::size_t>(node.node);
-        if (node.node < run.workers())
-            for (const auto part : {&NodeAccount::compute, &NodeAccount::update,
-                     &NodeAccount::exposedCommunication, &NodeAccount::wait})
-                add(part, node);
-        else if (rank < run.receivingWaits.size())
-            times = serverTimes(times.seconds, run.receivingWaits[rank], whole);
-        rows.push_back(rowOf(shortName(node.node, run.workers()), times));
-    }
-    return {{"rows", rows}, {"mean", rowOf({}, workerTimes(mean, whole))}};
-}
-
 /// The round in which it happened, when, and the window's words for it.
 Json changeData(const PageRun& run, const PageRounds& rounds) {
     Json marks = Json::array();
@@ -307,19 +258,6 @@ Json epochEnds(const PageRun& run) {
     return ends;
 }
 
-/// The model's mean epoch, with the changes of the run; 0 seconds if there is none.
-EpochEstimate estimateOf(const PageRun& run) {
-    const RunStore& store = run.store;
-    const auto input
-        = store.run() ? modelInputOfRun(run.scenario(), *store.run(), store.host()) : std::nullopt;
-    if (!input
-        || (store.run()->kind == RunKind::Simulated
-            && formulaEstimate(*input).source != EstimateSource::Formula))
-        return {}; // it would be compared with itself
-    return estimateWithChanges(*input, store.changes(), static_cast<double>(store.epochs().size()))
-        .value_or(EpochEstimate());
-}
-
 Json nodeNames(const PageRun& run) {
     Json names = Json::array();
     for (Rank rank = 0; rank < run.nodes(); ++rank)
@@ -332,8 +270,7 @@ Json factsOf(const PageRun& run, const PageRounds& rounds) {
     const TrafficSentence traffic = trafficSentence(run.scenario());
     Json layouts = Json::array();
     for (const StageLayout& layout : rounds.layouts())
-        layouts.push_back(layoutData(run, layout));
-    const EpochEstimate model = estimateOf(run);
+        layouts.push_back(layoutData(run, layout, rounds.links()));
     return {{"name", architectureName(run.scenario()).toStdString()},
         {"short", capital(architectureShortName(run.scenario())).toStdString()},
         {"workers", run.workers()}, {"names", nodeNames(run)}, {"layouts", layouts},
@@ -348,11 +285,11 @@ Json factsOf(const PageRun& run, const PageRounds& rounds) {
         {"count", run.store.rounds().back().step + 1}, {"ends", epochEnds(run)},
         {"marks", changeData(run, rounds)}, {"length", rounds.units(run.length())},
         {"learning", learningData(run, rounds)}, {"accuracy", !isRegression(run.scenario())},
-        {"epochs", run.hasCharts ? secondsData(run.epochStates) : Json()},
-        {"bars", run.hasCharts ? barsData(run) : Json()}, {"stopped", run.unfinished.has_value()},
+        {"stopped", run.unfinished.has_value()},
         {"script", !supports(run.scenario(), Capability::Epochs)},
-        {"predicted", model.epoch.epochSeconds},
-        {"predictedBy", sourceText(model.source).toStdString()}};
+        {"bars", run.result ? barsData(*run.result) : Json()},
+        {"waits", run.result ? waitsData(*run.result, run.contributions.isEager()) : Json()},
+        {"epochs", run.result ? epochsData(*run.result, run.store) : Json()}};
 }
 
 } // namespace

@@ -5,11 +5,14 @@
 #include "engine/words/number_text.h"
 #include "views/portable/moment/lens_clock.h"
 #include "views/portable/moment/presenter.h"
+#include "views/portable/moment/python_presenter.h"
 #include "views/portable/moment/stage_words.h"
 #include "views/portable/moment/stops.h"
 #include "views/portable/page/page_diagrams.h"
 #include "views/portable/page/page_scene.h"
 #include "views/portable/scene/scenes.h"
+#include "views/portable/scene/step_bars_scene.h"
+#include "views/portable/stage/ring_bypass.h"
 #include "views/portable/stage/stage_captions.h"
 
 #include <QRegularExpression>
@@ -128,10 +131,22 @@ std::string cellText(const ContributionRows& rows, Rank worker, Step round) {
     return {what, age};
 }
 
-QString stopSentence(const PageRun& run) {
-    const Topic topic = run.store.end()->topic;
-    return topic == Topic::CodeDeadlock ? StageText::tr("deadlock: these waits never end")
-                                        : StageText::tr("the code has failed");
+/// As the Run tab shows it, or else with a sentence that says that the code has stopped.
+StageFrame stoppedFrame(const PageRun& run) {
+    StageFrame frame = stoppedCodeFrame(run.scenario(), run.store.latestCalls());
+    frame.sentence = frame.waits.empty()
+        ? StageText::tr("the code has failed")
+        : StageText::tr("deadlock: each arrow means \"waits for\"");
+    if (frame.waits.empty() && run.store.end()->topic == Topic::CodeDeadlock)
+        frame.sentence = StageText::tr("deadlock: these waits never end");
+    return frame;
+}
+
+Json linksData(const std::vector<Link>& links) {
+    Json pairs = Json::array();
+    for (const Link& link : links)
+        pairs.push_back(Json::array({link.from, link.to}));
+    return pairs;
 }
 
 } // namespace
@@ -152,7 +167,8 @@ struct PageRounds::Round {
 
 PageRounds::PageRounds(const PageRun& run)
     : m_run(run)
-    , m_reader(run.file, run.scenario()) {
+    , m_reader(run.file, run.scenario())
+    , m_links(run.links) {
     word({});
     for (const QSizeF& size : {QSizeF(960, 440), QSizeF(640, 460), QSizeF(380, 470)})
         m_layouts.push_back(layoutStage(
@@ -187,7 +203,8 @@ std::string PageRounds::encode(std::size_t index) {
     std::vector<std::int64_t> stops;
     for (const Time stop : stopsOf(round.slice))
         stops.push_back(units(stop - begin));
-    row.insert(row.end(), {scheduleSeconds(round.slice), gaps(stops), messageSeconds(round.slice)});
+    row.insert(row.end(),
+        {scheduleSeconds(round.slice), gaps(stops), messageSeconds(round.slice), barCursor(round)});
     return jsonText(row);
 }
 
@@ -210,6 +227,7 @@ Json PageRounds::messages(const Round& round) {
             std::llround(message.bytes.value), number + 1};
         for (std::size_t column = 0; column < columns.size(); ++column)
             columns[column].push_back(row[column]);
+        m_links.insert({message.from, message.to});
         starts.push_back(round.at(message.start));
         ends.push_back(round.at(message.delivered) - starts.back());
         firstBits.push_back(round.at(message.firstBit) - starts.back());
@@ -262,8 +280,13 @@ void PageRounds::addFrames(const Round& round, Json& row) {
     Json head;
     std::vector<Link> cut;
     for (int i = round.at(round.slice.round.begin); i <= round.at(round.slice.round.end); ++i) {
-        const StageFrame frame = m_run.annotator.annotated(
-            cardsAt(round.slice, round.index, round.times[std::size_t(i)]), round.slice);
+        const Time at = round.times[std::size_t(i)];
+        const bool hasStopped = m_run.unfinished
+            && m_run.unfinished->round.step == round.slice.round.step
+            && at >= m_run.store.end()->cluster;
+        const StageFrame frame = hasStopped
+            ? stoppedFrame(m_run)
+            : m_run.annotator.annotated(cardsAt(round.slice, round.index, at), round.slice);
         for (const NodeFrame& node : frame.nodes)
             if (const int look = m_looks.of(lookOf(node));
                 std::exchange(shown[std::size_t(node.rank)], look) != look) {
@@ -271,22 +294,16 @@ void PageRounds::addFrames(const Round& round, Json& row) {
                 nodes.push_back(node.rank);
                 looks.push_back(look);
             }
-        const bool hasStopped = m_run.unfinished
-            && m_run.unfinished->round.step == round.slice.round.step
-            && frame.at >= m_run.store.end()->cluster;
-        const Json now = Json::array({word(hasStopped                    ? stopSentence(m_run)
-                                              : frame.nodes.front().idle ? frame.headline
-                                                                         : frame.sentence),
+        Json now = Json::array({word(frame.nodes.front().idle ? frame.headline : frame.sentence),
             word(frame.centre.first), word(frame.centre.second),
             frame.waitingSince ? round.at(*frame.waitingSince) : -1});
+        if (hasStopped || bypassCrossesCentre(m_layouts.front(), frame)) // the centre stays empty
+            now.push_back(linksData(frame.waits));
+        m_links.insert(frame.waits.begin(), frame.waits.end());
         if (std::exchange(head, now) != now)
             heads.push_back(Json::array({i, now}));
-        if (std::exchange(cut, frame.cuts) != frame.cuts) {
-            Json pairs = Json::array();
-            for (const Link& link : cut)
-                pairs.push_back(Json::array({link.from, link.to}));
-            cuts.push_back(Json::array({i, pairs}));
-        }
+        if (std::exchange(cut, frame.cuts) != frame.cuts)
+            cuts.push_back(Json::array({i, linksData(frame.cuts)}));
     }
     row.insert(row.end(), {Json::array({gaps(lookTimes), nodes, looks}), heads, cuts});
 }
@@ -301,6 +318,25 @@ Json PageRounds::scenesOf(const Round& round) {
                 [this](Time time) { return units(time); },
                 [this](const QString& text) { return word(text); })));
     return numbers;
+}
+
+/// Times in the round with their places on the setup's bar. The cursor moves evenly after each.
+Json PageRounds::barCursor(const Round& round) const {
+    Json places = Json::array();
+    if (!m_run.result || !m_run.result->bars || !m_run.result->hasCursor)
+        return places;
+    const StepBar& bar = m_run.result->bars->back();
+    const RoundRow& row = round.slice.round;
+    std::optional<double> start; // where the cursor would have been when the round began
+    for (const Time at : round.times)
+        if (const auto share = cursorOnBar(bar, round.slice, at);
+            share && *share < 1 && at >= row.begin && at < row.end)
+            if (const double now = *share - (at - row.begin).seconds() / bar.seconds;
+                !start || std::abs(now - *start) > 1e-3) {
+                start = now;
+                places.push_back({units(at - row.begin), std::llround(1000 * *share)});
+            }
+    return places;
 }
 
 /// Ranks of the round's stragglers.

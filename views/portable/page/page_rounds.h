@@ -49,6 +49,9 @@ public:
     /// As JSON. A round names one for each layout.
     const std::vector<std::string>& scenes() const { return m_scenes.values(); }
     const std::vector<Look>& looks() const { return m_looks.values(); }
+    /// Those of the run, and those that only the encoded rounds use: around a dead worker, or for
+    /// the arrows of a deadlock.
+    const std::set<Link>& links() const { return m_links; }
     /// Times are whole numbers of this, in seconds.
     double unit() const { return double(m_unit) * 1e-12; }
     std::int64_t units(Time) const;
@@ -62,6 +65,7 @@ private:
     /// Looks of cards, headings and cut links, wherever they change.
     void addFrames(const Round&, nlohmann::json& row);
     nlohmann::json scenesOf(const Round&);
+    nlohmann::json barCursor(const Round&) const;
     nlohmann::json stragglers(const Round&) const;
     std::string contributions(Step) const;
 
@@ -70,6 +74,7 @@ private:
     std::vector<StageLayout> m_layouts;
     NumberedValues<std::string> m_words, m_scenes;
     NumberedValues<Look> m_looks;
+    std::set<Link> m_links;
     std::int64_t m_unit = 0; ///< picoseconds; 0 = no round yet
 };
 

@@ -4,8 +4,8 @@
 #include "views/portable/moment/contribution_rows.h"
 #include "views/portable/moment/frame_annotator.h"
 #include "views/portable/moment/run_store.h"
+#include "views/portable/page/page_result.h"
 
-#include <array>
 #include <functional>
 #include <set>
 
@@ -17,10 +17,9 @@ struct PageRun {
     RunStore store{1};
     FrameAnnotator annotator;
     ContributionRows contributions;
-    /// Seconds of a mean worker in each NodeState, by epoch.
-    std::vector<std::array<double, 5>> epochStates;
+    /// Lessons have none, and thus neither waits nor the chart *Epochs*.
+    std::optional<PageResult> result;
 
-    bool hasCharts = true; ///< of epochs and of the time per worker, which lessons do not show
     /// By rank; see PhaseTracker::receivingWaits().
     std::vector<Time> receivingWaits;
 
@@ -45,8 +44,9 @@ struct PageRun {
     }
 };
 
-/// `goesOn` is asked after each batch of rows; false: PageStopped. Throws FileError.
+/// `withServerLinks` fills receivingWaits. `goesOn` is asked after each batch of rows; false:
+/// PageStopped. Throws FileError.
 PageRun readPageRun(const std::string& file, const std::function<bool()>& goesOn,
-    bool withCharts = true, const SceneContext& = {});
+    bool withServerLinks = true, const SceneContext& = {});
 
 } // namespace ringside

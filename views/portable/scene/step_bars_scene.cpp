@@ -117,6 +117,15 @@ public:
             drawMemory(top + 2.4);
     }
 
+    QRectF barOf(std::size_t side) const {
+        const QRectF room = row(sideTop(side) + 1.05, m_barLines);
+        const double time = std::max(widthOf(durationText(m_bars[0].seconds)),
+                                widthOf(durationText(m_bars[1].seconds)))
+            + 0.5 * m_line;
+        return columnsOf(room.adjusted(0, 0, -time, 0),
+            std::max(m_bars[0].seconds, m_bars[1].seconds), 0, m_bars[side].seconds);
+    }
+
 private:
     /// In lines from the top.
     QRectF row(double top, double lines) const {
@@ -127,14 +136,6 @@ private:
         return 1.2 + static_cast<double>(side) * (1.2 + m_barLines);
     }
     double widthOf(const QString& text) const { return estimatedWidth(text, m_scene.textSize) + 1; }
-    QRectF barOf(std::size_t side) const {
-        const QRectF room = row(sideTop(side) + 1.05, m_barLines);
-        const double time = std::max(widthOf(durationText(m_bars[0].seconds)),
-                                widthOf(durationText(m_bars[1].seconds)))
-            + 0.5 * m_line;
-        return columnsOf(room.adjusted(0, 0, -time, 0),
-            std::max(m_bars[0].seconds, m_bars[1].seconds), 0, m_bars[side].seconds);
-    }
 
     void drawSide(std::size_t side) const {
         const StepBar& bar = m_bars[side];
@@ -275,7 +276,9 @@ StepBarsScene stepBarsScene(const StepBars& bars, const StepBarsMoment& moment, 
     double textSize, double corner) {
     const StageScene empty{area, textSize};
     StepBarsScene result{empty, {empty, empty}};
-    StepBarsLayout(result, bars).draw(moment, corner);
+    const StepBarsLayout layout(result, bars);
+    layout.draw(moment, corner);
+    result.ownBar = layout.barOf(1);
     return result;
 }
 

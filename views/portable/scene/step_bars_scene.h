@@ -18,6 +18,7 @@ struct StepBarsScene {
     StageScene scene;
     /// The name and the time of each side. Their Ink::Text stands for the colour of that setup.
     std::array<StageScene, 2> labels;
+    QRectF ownBar = {}; ///< where the cursor moves
 };
 
 /// In lines of text.

@@ -1,0 +1,34 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "engine/answer/setup_answer.h"
+#include "views/portable/figure/epoch_lines.h"
+#include "views/portable/panel/wait_rows.h"
+#include "views/portable/scene/step_bars.h"
+
+#include <nlohmann/json_fwd.hpp>
+
+namespace ringside {
+
+struct PageRun;
+
+/// What the Run tab shows beside its picture: the panel, and the chart *Epochs*.
+struct PageResult {
+    SetupAnswer answer;
+    std::optional<StepBars> bars;
+    bool hasCursor = false; ///< the run's steps are those of the setup's bar
+    std::optional<WaitRows> waits; ///< of the whole run
+    std::optional<ProgressLines> lines; ///< none without the chart
+};
+
+/// `answer` is about the run's last phase. With a baseline, it simulates for up to some seconds.
+PageResult pageResult(
+    const PageRun&, const SetupAnswer& answer, const std::function<bool()>& keepGoing = {});
+
+// The data of resources/page/panel.js and epochs_chart.js. Each is null if that part is missing.
+
+nlohmann::json barsData(const PageResult&);
+nlohmann::json waitsData(const PageResult&, bool hasContributions);
+nlohmann::json epochsData(const PageResult&, const RunStore&);
+
+} // namespace ringside
