@@ -7439,10 +7439,6 @@
         <translation>In dieser Vorschau sind Skripte deaktiviert, daher wiederholt die Animation einen Schritt. Öffnen Sie die Datei im Browser, um den ganzen Lauf abzuspielen (auf iPhone und iPad über eine Webseite statt über „Dateien“).</translation>
     </message>
     <message>
-        <source>Pipeline schedule</source>
-        <translation>Pipeline-Schedule</translation>
-    </message>
-    <message>
         <source>Memory over time</source>
         <translation>Speicherverlauf</translation>
     </message>
@@ -7541,6 +7537,10 @@
     <message>
         <source>Epochs finished after %1: %2.</source>
         <translation>Abgeschlossene Epochen nach %1: %2.</translation>
+    </message>
+    <message>
+        <source>Schedule</source>
+        <translation>Ablaufplan</translation>
     </message>
 </context>
 <context>
@@ -7979,6 +7979,14 @@
     <message>
         <source>Scaling</source>
         <translation>Worker</translation>
+    </message>
+    <message>
+        <source>The global batch is %1, not the fixed %2, which these workers cannot share evenly.</source>
+        <translation>Der globale Batch ist %1 statt der festen %2, die sich auf diese Worker nicht gleichmäßig verteilen lassen.</translation>
+    </message>
+    <message>
+        <source>This is the mean over the whole run, with its faults and changes.</source>
+        <translation>Das ist der Mittelwert über den ganzen Lauf, mit seinen Störungen und Änderungen.</translation>
     </message>
 </context>
 <context>
@@ -13219,10 +13227,6 @@
         <translation>wartet</translation>
     </message>
     <message>
-        <source>Waited so far</source>
-        <translation>Bisher gewartet</translation>
-    </message>
-    <message>
         <source>%1: %2, of which %3 computing, %4 sending and %5 waiting (%6)</source>
         <translation>%1: %2, davon %3 Rechnen, %4 Senden und %5 Warten (%6)</translation>
     </message>
@@ -13245,6 +13249,10 @@
     <message>
         <source>%1 of %2</source>
         <translation>%1 zu %2</translation>
+    </message>
+    <message>
+        <source>Time waited</source>
+        <translation>Wartezeit</translation>
     </message>
 </context>
 <context>
@@ -15857,6 +15865,26 @@ Kein einzelner Worker war Letzter.</translation>
     <message>
         <source>The baseline may just fit.</source>
         <translation>Die Vergleichsbasis passt vielleicht knapp.</translation>
+    </message>
+    <message>
+        <source>%1, until the run failed</source>
+        <translation>%1, bis der Lauf scheiterte</translation>
+    </message>
+    <message>
+        <source>It ended after %1: %2.</source>
+        <translation>Er endete nach %1: %2.</translation>
+    </message>
+    <message>
+        <source>The first run failed after %1: %2.</source>
+        <translation>Der erste Lauf scheiterte nach %1: %2.</translation>
+    </message>
+    <message>
+        <source>The first run&apos;s time counts only after its change at %1.</source>
+        <translation>Die Zeit des ersten Laufs zählt erst ab seiner Änderung bei %1.</translation>
+    </message>
+    <message>
+        <source>This time counts only after the change at %1.</source>
+        <translation>Diese Zeit zählt erst ab der Änderung bei %1.</translation>
     </message>
 </context>
 <context>

@@ -12,6 +12,7 @@
 #include "engine/words/verdict_words.h"
 
 #include <QCoreApplication>
+#include <QRegularExpression>
 #include <QStringList>
 
 #include <cmath>
@@ -146,6 +147,41 @@ bool needsOwnVerdict(const ComparedRun& run, const AnswerFacts& facts, const Run
             || std::abs(verdict.totalSeconds - seconds) > maxDeviation * seconds);
 }
 
+/// Empty if its time is that of the whole run.
+QString periodNote(const ComparedRun& run, bool isFirst = false) {
+    const ComparedPhase* phase = run.phase();
+    if (!phase || phase->begin == Time{})
+        return {};
+    return (isFirst
+            ? QCoreApplication::translate(
+                "Tried", "The first run's time counts only after its change at %1.")
+            : QCoreApplication::translate("Tried", "This time counts only after the change at %1."))
+        .arg(durationText(phase->begin.seconds()));
+}
+
+bool hasFailed(const ComparedRun& run) {
+    return run.result.end.outcome == Outcome::Failed && run.result.end.cluster > Time{}
+    && runMetrics(run.result).steps > 0;
+}
+
+/// A run that did not get to its end is neither faster nor slower than another.
+SetupAnswer answerWithFailure(const ComparedRun& run, const ComparedRun* first) {
+    const PhaseResult own = recordedResult(run, run.phase());
+    SetupAnswer answer = makeAnswer({.scenario = own.phase.scenario, .own = {own.seconds}});
+    const bool isOwn = hasFailed(run);
+    const RunResult& failed = (isOwn || !first ? run : *first).result;
+    if (isOwn && !answer.lead.isEmpty())
+        answer.lead
+            = QCoreApplication::translate("Tried", "%1, until the run failed").arg(answer.lead);
+    answer.cause
+        = (isOwn ? QCoreApplication::translate("Tried", "It ended after %1: %2.")
+                 : QCoreApplication::translate("Tried", "The first run failed after %1: %2."))
+              .arg(durationText(failed.end.cluster.seconds()),
+                  QString::fromStdString(reasonOf(failed))
+                      .remove(QRegularExpression(QStringLiteral("\\.$"))));
+    return answer;
+}
+
 } // namespace
 
 SetupAnswer runAnswer(
@@ -154,14 +190,24 @@ SetupAnswer runAnswer(
     if (supports(result.scenario, Capability::Training) && result.run.samples > 0
         && !heardSampleCount(result.scenario))
         rememberSampleCount(result.scenario.data, result.run.samples);
+    if (hasFailed(run) || (first && hasFailed(*first)))
+        return answerWithFailure(run, first);
     const AnswerQuestion question = first ? questionOfTwoRuns(run, *first) : questionOfOneRun(run);
     SetupAnswer answer
         = answerOfQuestion(question, simulateQuestion(question, first != nullptr, estimate));
     if (!first && answer.own.fits && result.verdict
         && needsOwnVerdict(run, question.facts, *result.verdict)) {
-        answer.cause = (verdictWords(*result.verdict) + u' ' + question.facts.note).simplified();
+        // After a fault, the headline's factor is the cost that the verdict cannot give.
+        const bool hasCost = answer.factor && result.verdict->kind == RunVerdict::Kind::Disrupted;
+        answer.cause = ((hasCost ? periodNote(run) : verdictWords(*result.verdict)) + u' '
+            + question.facts.note)
+                           .simplified();
         answer.details.clear();
     }
+    if (first)
+        answer.cause = QStringList{periodNote(run), periodNote(*first, true), answer.cause}
+                           .join(u' ')
+                           .simplified();
     return answer;
 }
 

@@ -37,8 +37,9 @@ ScenarioRequest withListChoice(
 }
 
 std::optional<double> typedValue(const QString& text, Unit unit, std::optional<double> shown) {
-    const auto isLetter
-        = [](QChar character) { return character.toUpper() != character.toLower(); };
+    const auto isLetter = [](QChar character) { // with µ, but without spaces and the minus sign
+        return character.unicode() >= u'A' && character.unicode() < 0x2000 && !character.isSpace();
+    };
     if (!shown || unit == Unit::None || std::any_of(text.begin(), text.end(), isLetter))
         return valueOf(text, unit);
     const QString before = unitText(*shown, unit);

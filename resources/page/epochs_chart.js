@@ -4,7 +4,7 @@
 /**
  * @typedef {{name: string, time: string, seconds: number, inks: string[]}} EpochLine
  * @typedef {{start: number[], lines: EpochLine[], points: number[][], top: number, note: string}} Epochs
- * @typedef {{short: string, length: number, place: number, marks: {at: number}[], colours: Record<string, string>, epochs: Epochs}} EpochRun
+ * @typedef {{short: string, length: number, place: number, marks: {at: number, words: string}[], colours: Record<string, string>, epochs: Epochs}} EpochRun
  */
 
 /**
@@ -56,7 +56,10 @@ function epochsChart(width, height) {
     [name, time].forEach((text, row) => pen.text(fitted(text, 12, true, labels - 12), left + 11, at - 7 + 14 * row, 12, setupInk(inks), true));
   }
   for (const { epochs, colours, marks } of shown) {
-    for (const { at } of marks) pen.stroke(line(x(at), area.top, x(at), area.bottom), ink('culprit'), 1, '4 3');
+    marks.forEach(({ at, words }, i) => {
+      pen.stroke(line(x(at), area.top, x(at), area.bottom), ink('culprit'), 1, '4 3');
+      if (i < 4) pen.text(words, Math.min(x(at) + 4, area.right - widthOf(words, 11, false)), area.top + 6 + 13 * i, 11, ink('culprit-ink'));
+    });
     pen.fill(epochs.points.map(([time, done]) => disc(x(time), y(done), epochs.points.length > 40 ? 1.5 : 3.2)).join(''), colours.hue, 1, 'nonzero');
   }
   pen.result = [...lines.map(one => `${one.name}: ${one.time}.`), describeRuns(describeEpochs)].join(' ');

@@ -256,6 +256,15 @@ test('a link keeps the fixed global batch, which adds no row to Tried', async ()
   assert.equal((await triedRows()).length, 2);
 });
 
+test('a latency can be typed with its own unit, or without one', async () => {
+  tab = await Tab.open(browser, '', laptop);
+  for (const [typed, shown] of [['200 µs', '200 µs'], ['300', '300 µs']]) {
+    await tab.page.click('#value-latency', { count: 3 });
+    await tab.page.keyboard.type(`${typed}\n`);
+    await tab.waitForText('#curve', `Latency: ${shown}`);
+  }
+});
+
 test('an incomplete file says so', async () => {
   tab = await Tab.open(browser);
   writeFileSync(`${scratch}/cut.html`, readFileSync(pageFile).subarray(0, -200000));

@@ -11,7 +11,7 @@ import sqlite3
 import subprocess
 import tempfile
 import unittest
-from contextlib import closing
+from contextlib import closing, suppress
 from pathlib import Path
 from typing import Any
 
@@ -131,6 +131,15 @@ class Exports(Case):
         cause = self.answer(f"simulate {SHORT} --architecture ps --record ps.ringside")[1].split(". ")[0]
         for text in (self.lede("ps.ringside"), self.report("ps.ringside")):
             self.assertTrue(text.startswith(f"{SERVER}. {cause}"), text)
+
+    def test_a_run_that_failed_is_not_compared(self) -> None:
+        kill = '--set faults=[{"at":{"step":60},"node":"worker-3","action":"kill"}]'
+        self.cli("simulate first-run --set epochs=2 --record whole.ringside")
+        with suppress(AssertionError):  # its exit code says that it failed
+            self.cli(f"simulate first-run --set epochs=2 {kill} --record dead.ringside")
+        for runs in ("dead.ringside", "whole.ringside dead.ringside"):
+            self.assertRegex(self.lede(runs), r"1\.35 s per epoch, until the run failed\. .*It ended after 1\.62 s")
+        self.assertRegex(self.lede("dead.ringside whole.ringside"), r"per epoch\. The first run failed after 1\.62 s")
 
     def test_a_model_that_does_not_fit_says_that_first(self) -> None:
         self.cli("simulate llama-3-8b --record fits.ringside")

@@ -2,6 +2,8 @@
 #include "views/export/presented_look.h"
 
 #include "engine/answer/run_answer.h"
+#include "engine/scenario/workload.h"
+#include "engine/setup/choices.h"
 #include "engine/setup/result_names.h"
 #include "views/charts/chart_run.h"
 #include "views/charts/step_bars_painter.h"
@@ -60,8 +62,12 @@ PresentedLook::PresentedLook(std::shared_ptr<const PresentedResult> result, cons
     , m_theme(dark ? Theme::darkTheme() : Theme::light())
     , m_font(QGuiApplication::font()) {
     m_font.setPixelSize(presentedFontPixels);
+    const Scenario& own = m_result->answer.own.scenario;
+    QStringList settings = mainSettings(own);
+    if (supports(own, Capability::GpuCosts))
+        settings.prepend(modelText(own));
     if (!isSideBySide) // there, each animation has its name
-        m_setup = mainSettings(m_result->answer.own.scenario).join(QStringLiteral(" · "));
+        m_setup = settings.join(QStringLiteral(" · "));
     const QRectF body(
         QPointF(0, paintAnswer(nullptr) + 6), QPointF(m_size.width(), m_size.height()));
     m_step.stage = body;

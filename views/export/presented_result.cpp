@@ -4,6 +4,7 @@
 #include "engine/answer/run_answer.h"
 #include "engine/compare/compared_run.h"
 #include "engine/scenario/workload.h"
+#include "engine/words/catalog_words.h"
 #include "views/charts/memory_purpose_figure.h"
 #include "views/charts/progress_figure.h"
 #include "views/charts/run_selection.h"
@@ -90,6 +91,8 @@ PhaseAnswer readPhaseAnswer(const std::vector<std::string>& files, Time moment) 
         found.from = phase->begin;
         found.until = phase->end.value_or(Time::max());
     }
+    if (files.size() > 2 && !found.answer.lead.isEmpty()) // with two, it is about the other one
+        found.answer.lead.prepend(architectureName(run.result.scenario) + QStringLiteral(": "));
     found.answer.price = priceWithoutTraining(run, found.answer);
     return found;
 }

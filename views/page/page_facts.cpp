@@ -173,7 +173,9 @@ QString pageSetup(const PageRun& run, const PageRequest& request) {
         ? settingsCaption(store, request.rounds->first, request.rounds->second)
         : phasesCaption(store, 0, store.phases().size() - 1);
     const QString separator = QStringLiteral(" · ");
-    return workersText(run.workers()) + separator
+    const bool isTransformer = supports(run.scenario(), Capability::GpuCosts);
+    return (isTransformer ? modelText(run.scenario()) + separator : QString())
+        + workersText(run.workers()) + separator
         + settings.replace(QStringLiteral("; "), separator);
 }
 

@@ -53,7 +53,7 @@ std::string codeMarkup(const Scenario& scenario) {
 }
 
 QString nameOf(const PageRun& run) {
-    return architectureName(run.scenario());
+    return run.name.isEmpty() ? architectureName(run.scenario()) : run.name;
 }
 
 QString titleOf(const PageRequest& request, const std::vector<PageRun>& runs) {
@@ -89,6 +89,11 @@ std::vector<PageRun> readRuns(const PageRequest& request) {
             throw FileError(file + " has no complete step to show.");
         scenarios.push_back(runs.back().scenario());
     }
+    const auto kindOf = [](const Scenario& scenario) { return scenario.architecture.kind; };
+    for (std::size_t index = 0; index < runs.size(); ++index)
+        if (std::ranges::count(scenarios, kindOf(scenarios[index]), kindOf) > 1)
+            runs[index].name = QStringLiteral("%1 (%2)").arg(
+                capital(architectureShortName(scenarios[index])), QString::number(index + 1));
     for (std::size_t index = 0; index < runs.size(); ++index)
         runs[index].annotator.setContext(scenarios[index],
             runs.size() == 1 ? sceneContextOf(readBaseline(runs[index].file))
@@ -147,7 +152,12 @@ void addFrame(PageValues& values, const PageRequest& request, const std::vector<
     const PageRun& first = runs.front();
     values["title"] = escaped(titleOf(request, runs));
     values["author"] = authorMarkup(request);
-    values["kind"] = escaped(pageKind(first));
+    QStringList kinds;
+    for (const PageRun& run : runs)
+        kinds << pageKind(run);
+    if (kinds.count(kinds.first()) == kinds.size())
+        kinds = kinds.first(1);
+    values["kind"] = escaped(kinds.join(QStringLiteral(", ")));
     values["still"] = pageStill(first);
     values["scenario-text"] = escaped(QString::fromStdString(scenarioToText(pageScenario(first))));
     values["key-list"] = pageKeys();

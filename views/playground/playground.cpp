@@ -10,6 +10,7 @@
 #include "engine/setup/slowdown.h"
 #include "engine/words/catalog_words.h"
 #include "engine/words/fault_text.h"
+#include "engine/words/number_text.h"
 #include "views/playground/playground_controls.h"
 #include "views/playground/playground_layouts.h"
 #include "views/playground/playground_phrases.h"
@@ -119,6 +120,11 @@ Json editedJson(const Json& request) {
     std::erase_if(adjusted.adjustments, isDropped);
     std::erase_if(dropped.adjustments, std::not_fn(isDropped));
     warnings = warnings + adjustmentTexts(dropped) + adaptationNoteTexts(adjusted);
+    if (const std::int64_t fixed = choices.fixedGlobalBatch();
+        fixed > 0 && fixed != globalBatch(scenario))
+        warnings << PlaygroundText::tr(
+            "The global batch is %1, not the fixed %2, which these workers cannot share evenly.")
+                        .arg(countText(globalBatch(scenario)), countText(fixed));
     const QString notes
         = scenario.notes.empty() ? adjustmentTexts(adjusted).join(u' ') : notesText(scenario);
     Json answer{{"link", scenarioLink(scenario)}, {"file", scenarioToText(scenario) + '\n'},

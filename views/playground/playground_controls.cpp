@@ -140,7 +140,9 @@ Control sliderControl(const char* id, Slider axis, const Scenario& shown,
 Control fixedBatchControl(const ScenarioRequest& request, const Scenario& scenario) {
     return {"fixed-batch", PlaygroundText::tr("Fixed global batch"),
         {{PlaygroundText::tr("batch grows with the workers"), {}},
-            {PlaygroundText::tr("fixed global batch of %1").arg(countText(globalBatch(scenario))),
+            {PlaygroundText::tr("fixed global batch of %1")
+                    .arg(countText(request.fixedGlobalBatch() > 0 ? request.fixedGlobalBatch()
+                                                                  : globalBatch(scenario))),
                 {}}},
         {}, request.fixedGlobalBatch() > 0 ? 1 : 0};
 }

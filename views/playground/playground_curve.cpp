@@ -177,7 +177,7 @@ WhatIfQuestion questionOfRequest(const Json& request, const ComparedSetup& setup
         = request.contains("question") ? playgroundQuestions() : std::vector<PlaygroundQuestion>();
     const std::size_t index = request.value("question", examples.size());
     WhatIfQuestion question = index < examples.size() ? examples[index].question : WhatIfQuestion();
-    const bool fixesBatch = question.request.fixedGlobalBatch() > 0; // a link does not keep that
+    const bool fixesBatch = question.request.fixedGlobalBatch() > 0;
     question.request = WhatIfRequest(setup.request, ComputeTimes(scenario, 0).meanSeconds());
     if (fixesBatch)
         question.request = question.request.withFixedGlobalBatch(true);

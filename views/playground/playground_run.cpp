@@ -94,8 +94,13 @@ QString runSummary(const RunResult& result, double seconds, const AnswerFacts& f
     if (result.end.outcome != Outcome::Finished)
         sentences << PlaygroundText::tr("The run ended early: %1.")
                          .arg(QString::fromStdString(reasonOf(result)).remove(u'.'));
+    const bool wasChanged = PhaseList(scenario, result.changes).size() > 1;
+    if (wasChanged)
+        sentences << PlaygroundText::tr(
+            "This is the mean over the whole run, with its faults and changes.");
     if (result.verdict && !memoryExcess(scenario))
-        sentences << causeText(*result.verdict, scenario, seconds, facts.difference);
+        sentences << (wasChanged ? verdictWords(*result.verdict)
+                                 : causeText(*result.verdict, scenario, seconds, facts.difference));
     const RunMetrics metrics = runMetrics(result);
     if (const double work
         = double(metrics.gradients) / double(metrics.steps * scenario.cluster.workers);

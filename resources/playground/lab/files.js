@@ -44,11 +44,12 @@ function saveSvg(name, title, drawing, key, notes = []) {
   pen.root.append(group);
   pen.root.removeAttribute('aria-hidden');
   for (const [attribute, value] of Object.entries({ width, height: height + titleHeight, 'font-family': font })) pen.root.setAttribute(attribute, String(value));
+  setText($('done'), '');
   saveText(`${name}.svg`, new XMLSerializer().serializeToString(pen.root), 'image/svg+xml');
 }
 
 /** @type {(card: HTMLElement) => ChartKey} the key that stands in a card of the page */
-const legendKey = card => [...card.querySelectorAll('.legend > span:not([hidden])')].map(entry => [entry.textContent ?? '', (pen, x, y) => {
+const legendKey = card => [...card.querySelectorAll('.legend > span:not([hidden])')].map(entry => [entry.lastChild?.textContent ?? '', (pen, x, y) => {
   const copy = /** @type {Element} */ (entry.firstChild?.cloneNode(true));
   copy.setAttribute('x', String(x));
   copy.setAttribute('y', String(y - 7));

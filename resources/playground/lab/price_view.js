@@ -34,7 +34,7 @@ class PriceView {
     this.#trainer.cancel();
     this.#pair = this.#answer = undefined;
     Object.assign($('price'), { hidden: true, textContent: '' });
-    setText($('price-method'), '');
+    for (const id of ['price-method', 'price-said']) setText($(id), '');
   }
 
   /**

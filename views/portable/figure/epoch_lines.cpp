@@ -77,7 +77,7 @@ NamedEpochLines namedEpochLines(
     if (lines.own)
         named.lines.push_back(
             {!supports(setup, Capability::BuiltInMessages) ? EpochLinesText::tr("built-in")
-                    : progress.isDisrupted()               ? EpochLinesText::tr("Without faults")
+                    : progress.hasFault() && !lines.other  ? EpochLinesText::tr("Without faults")
                     : lines.other                          ? names.names.front()
                                   : capital(architectureShortName(colour.kind)),
                 *lines.own, colour});

@@ -40,6 +40,14 @@ std::vector<QPointF> EpochProgress::points() const {
     return all;
 }
 
+bool EpochProgress::hasFault() const {
+    for (std::size_t index = m_settingsPhase; m_store.run() && index < m_store.phases().size();
+         ++index)
+        if (m_store.phases()[index].isDisrupted())
+            return true;
+    return false;
+}
+
 double EpochProgress::seconds() const {
     return std::max(m_store.now(), m_store.blockedUntil().value_or(Time{})).seconds();
 }

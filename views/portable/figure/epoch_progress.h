@@ -22,6 +22,8 @@ public:
     /// The phase in which the settings of the displayed one began.
     std::size_t settingsPhase() const { return m_settingsPhase; }
     bool isDisrupted() const { return m_isDisrupted; }
+    /// Also an earlier or a later one, which the model's lines ignore.
+    bool hasFault() const;
     /// Where the model's lines begin: at the last change of settings.
     QPointF start() const { return m_start; }
     /// One for each finished epoch.

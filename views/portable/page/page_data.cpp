@@ -272,7 +272,9 @@ Json factsOf(const PageRun& run, const PageRounds& rounds) {
     for (const StageLayout& layout : rounds.layouts())
         layouts.push_back(layoutData(run, layout, rounds.links()));
     return {{"name", architectureName(run.scenario()).toStdString()},
-        {"short", capital(architectureShortName(run.scenario())).toStdString()},
+        {"short",
+            (run.name.isEmpty() ? capital(architectureShortName(run.scenario())) : run.name)
+                .toStdString()},
         {"workers", run.workers()}, {"names", nodeNames(run)}, {"layouts", layouts},
         {"traffic",
             {traffic.before.toStdString(), traffic.number.toStdString(),

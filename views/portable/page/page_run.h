@@ -14,6 +14,7 @@ namespace ringside {
 /// What a page tells of a run besides the messages, which are read round by round.
 struct PageRun {
     std::string file;
+    QString name; ///< among several runs of its architecture; else empty
     RunStore store{1};
     FrameAnnotator annotator;
     ContributionRows contributions;

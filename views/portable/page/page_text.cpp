@@ -21,7 +21,7 @@ constexpr Phrase frameWords[]{
     {"playback", QT_TRANSLATE_NOOP("PageText", "Playback")},
     {"rounds", QT_TRANSLATE_NOOP("PageText", "Steps")},
     {"timeline", QT_TRANSLATE_NOOP("PageText", "Timeline")},
-    {"schedule", QT_TRANSLATE_NOOP("PageText", "Pipeline schedule")},
+    {"schedule", QT_TRANSLATE_NOOP("PageText", "Schedule")},
     {"memory-over-time", QT_TRANSLATE_NOOP("PageText", "Memory over time")},
     {"charts", QT_TRANSLATE_NOOP("PageText", "Charts")},
     {"contributions", QT_TRANSLATE_NOOP("PageText", "Contributions")},

@@ -69,9 +69,12 @@ QStringList barNotes(const StepBar& bar) {
     // Without a queue, the weights would return in the time that the gradient took.
     if (hasServers(scenario.architecture.kind) && slowerWorkers(scenario).empty()
         && (pattern.waiting - 1.5 * pattern.sending) * bar.seconds > bar.hops * latency) {
+        const QString bytes
+            = bytesText(pattern.bytes * scenario.cluster.workers / serverCount(scenario));
         const QString carried = StepBarsText::tr("%1 queue at a server")
-                                    .arg(bytesText(pattern.bytes * bar.steps
-                                        * scenario.cluster.workers / serverCount(scenario)));
+                                    .arg(bar.steps == 1 ? bytes
+                                                        : QStringLiteral("%1 × %2").arg(
+                                                            stepCountText(bar.steps), bytes));
         const QString hops = isLatencyBound
             ? StepBarsText::tr("%1 of %2").arg(count, durationText(latency))
             : count;
@@ -233,7 +236,7 @@ private:
     void drawWaits(const QRectF& line, const std::vector<double>& waits) const {
         if (waits.empty())
             return;
-        const QString heading = StepBarsText::tr("Waited so far");
+        const QString heading = StepBarsText::tr("Time waited");
         const double indent = widthOf(heading) + 0.3 * m_line;
         m_scene.text({line.topLeft(), QSizeF(indent, line.height())}, {heading}, {.align = -1});
         const QRectF cells = line.adjusted(indent, 0, 0, 0);
