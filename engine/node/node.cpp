@@ -81,7 +81,11 @@ void Node::announce(Rank to, const Tag& tag, Time due) {
 void Node::egressChanged() {
     if (!m_working && m_running > 0)
         enter(blockedState());
-    if (m_sendsDone.empty() || !egressIdle())
+    resumeSenders();
+}
+
+void Node::resumeSenders() {
+    if (m_sendsDone.empty() || !hasSentAll())
         return;
     for (SendsDone* waiting : std::exchange(m_sendsDone, {}))
         waiting->resume();

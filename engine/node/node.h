@@ -84,8 +84,11 @@ public:
     Receive receive(Rank from, const Tag&);
     /// Waits for the next message of this tag's kind and part, in order of arrival.
     Receive receiveAny(const Tag&);
-    /// Waits until the own egress is empty.
+    /// Waits until the own egress and the wire hold nothing.
     SendsDone sendsDone();
+    bool awaitsSends() const { return !m_sendsDone.empty(); }
+    /// Ends those waits if everything has left.
+    void resumeSenders();
     /// Waits until the work is done (true) or abandoned (false). In a process a gradient runs on
     /// the second thread meanwhile.
     Compute compute(const Work&);
@@ -221,6 +224,7 @@ private:
     void enter(NodeState state);
     void emitState();
     static void countHeld(NodeAccount&, Bytes held);
+    bool hasSentAll() { return egressIdle() && !m_setup.wire.holdsUnsentData(); }
     NodeState blockedState() const { return egressIdle() ? NodeState::Wait : NodeState::Send; }
     Nic& nicBetween(Rank from, Rank to) {
         const auto groupOf

@@ -86,7 +86,7 @@ void Node::SendsDone::cancel() {
 
 bool Node::SendsDone::await_ready() {
     m_node.throwIfFailed();
-    return m_node.egressIdle();
+    return m_node.hasSentAll();
 }
 
 void Node::SendsDone::await_suspend(std::coroutine_handle<> handle) {

@@ -35,6 +35,9 @@ public:
     /// Until then nothing can come between the segments that wait at the egress, so those that
     /// start before may be transmitted ahead of their time. Only coupled processes know.
     virtual Time settledUntil() { return {}; }
+    /// Whether something that was transmitted has not left this node yet. Only a wire with real
+    /// links of a known rate tells; its driver then polls with Node::resumeSenders().
+    virtual bool holdsUnsentData() { return false; }
     /// Null unless all nodes are in this process.
     virtual SharedLink* sharedLink(int /*index*/) { return nullptr; }
 };

@@ -442,9 +442,6 @@ std::string realLinkRemark(const Scenario& scenario, const TextLanguage& languag
         && withoutStragglers(scenario) == scenario)
         return language.phrase("On real links, a server's small replies finish in turn, so early "
                                "workers start sooner than predicted.");
-    if (settings.kind == ArchitectureKind::P2p && withoutStragglers(scenario) != scenario)
-        return language.phrase("On real links, a straggler's small gradient leaves from its socket "
-                               "buffers while it already computes the next one.");
     return {};
 }
 

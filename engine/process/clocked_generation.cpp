@@ -2,12 +2,16 @@
 #include "engine/process/clocked_generation.h"
 
 #include <algorithm>
+#include <utility>
 
 namespace ringside {
 
 namespace {
 
 constexpr int eventsAtOnce = 64; // between two looks at the sockets
+constexpr std::int64_t sendPollNanoseconds = 200'000;
+/// Processes that share a core wait this long for each other.
+constexpr std::int64_t usualDelayNanoseconds = 4'000'000;
 
 Time beginOf(const GenerationSetup& setup) {
     const ProcessClock clock(setup.start.t0Nanoseconds, setup.leader, setup.start.slowdown);
@@ -22,8 +26,12 @@ ClockedGeneration::ClockedGeneration(const GenerationSetup& setup)
             setup.scenario.cluster.workers + serverCount(setup.scenario),
             setup.start.join.has_value()),
         beginOf(setup))
-    , m_clock(setup.start.t0Nanoseconds, setup.leader, setup.start.slowdown) {
+    , m_clock(setup.start.t0Nanoseconds, setup.leader, setup.start.slowdown)
+    , m_isShaped(setup.scenario.cluster.emulate) {
     m_computer.leaveShortWork();
+    m_sendsLeft.node = &m_node;
+    if (m_isShaped)
+        m_wire->watchShapedLink();
 }
 
 /// By the clocks of two machines something may come before it has left: then it left just now.
@@ -41,6 +49,8 @@ void ClockedGeneration::receive(const DataFrame& frame) {
 FinalMessage ClockedGeneration::finish() {
     FinalMessage final = Generation::finish();
     final.earlyArrivals = m_earlyArrivals;
+    final.lateSeconds = m_late.seconds();
+    final.overrunSeconds = m_overrun.seconds();
     return final;
 }
 
@@ -51,12 +61,28 @@ void ClockedGeneration::collect() {
         Time realEnd = m_clock.cluster(std::min(end, m_pausedAt));
         if (const Work& work = ticket->work; work.factor > 0 && !ticket->abandoned) // a straggler
             realEnd += work.delay + Time::fromSeconds((work.factor - 1) * processor);
+        if (!ticket->abandoned)
+            m_overrun += std::max(Time{}, realEnd - ticket->due);
         m_loop.at(std::max(ticket->due, realEnd), Order::ComputeEnd, ticket->rank, ticket);
     }
 }
 
+/// A node wakes up every 20 ms to report, so it notices a stall whatever it waits for.
+void ClockedGeneration::noteLateness() {
+    const std::int64_t now = monotonicNanoseconds();
+    const std::int64_t since = std::max(std::exchange(m_expectedAt, now), m_clock.wall(Time{}));
+    if (since < now - usualDelayNanoseconds)
+        m_late += m_clock.cluster(now) - m_clock.cluster(since);
+}
+
 bool ClockedGeneration::advance() {
+    if (m_isShaped)
+        noteLateness();
     collect();
+    if (pollsSends() && m_node.egressIdle() && !m_wire->holdsUnsentData()) {
+        m_sendsLeft.isScheduled = true;
+        m_loop.at(m_loop.now(), Order::Other, m_node.rank(), &m_sendsLeft);
+    }
     bool more = false;
     for (int i = 0; i <= eventsAtOnce && !m_loop.empty() && runs(); ++i) {
         const std::int64_t now = monotonicNanoseconds();
@@ -71,11 +97,18 @@ bool ClockedGeneration::advance() {
     if (m_trace.isStuck()) // the clock does not wait
         m_trace.dropAnimation();
     // Only now: all that was sent before has left.
-    return more || m_computer.workHere();
+    if (more || !m_computer.workHere())
+        return more;
+    m_expectedAt = monotonicNanoseconds(); // a slow computation counts as an overrun
+    return true;
 }
 
 void ClockedGeneration::sleep(Waiter& waiter) {
-    waiter.waitUntil(nextWake());
+    const std::int64_t now = monotonicNanoseconds();
+    const std::int64_t wake
+        = std::min(nextWake(), pollsSends() ? now + sendPollNanoseconds : never);
+    m_expectedAt = std::max(m_expectedAt, wake);
+    waiter.waitUntil(wake);
 }
 
 std::int64_t ClockedGeneration::nextWake() const {

@@ -26,13 +26,31 @@ private:
     /// Events happen: the programs run, or what they hold is still wanted.
     bool runs() const { return !over() || (hasOrders() && complete()); }
     void collect();
+    void noteLateness();
+    bool pollsSends() const {
+        return m_isShaped && m_node.awaitsSends() && !m_sendsLeft.isScheduled;
+    }
     std::int64_t nextWake() const;
     Time orderTime(Time) const override { return std::max(Time{}, m_clock.now()); }
     /// The clock has moved on since the latest event, so its state is reported even if none
     /// follows.
     Time doneUntil() override { return m_loop.now() + Time{1}; }
 
+    /// Wakes those who wait for their sends, as an event, so that their clock is up to date.
+    struct SendsLeft : EventTarget {
+        Node* node = nullptr;
+        bool isScheduled = false;
+        void fire(Time, std::uint64_t) override {
+            isScheduled = false;
+            node->resumeSenders();
+        }
+    };
+
     ProcessClock m_clock;
+    bool m_isShaped;
+    SendsLeft m_sendsLeft;
+    std::int64_t m_expectedAt = never; ///< when advance() should be called at the latest
+    Time m_late, m_overrun;
     std::int64_t m_pausedAt = never; ///< of this machine's clock
     std::int64_t m_earlyArrivals = 0;
 };

@@ -69,8 +69,8 @@ NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(
     HelloMessage, nonce, rank, pid, version, protocol, mathsVariant, contact)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(CalibratedMessage, seconds)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(FailedMessage, why)
-NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(
-    FinalMessage, generation, nextSequence, complete, earlyArrivals, account)
+NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(FinalMessage, generation, nextSequence, complete, earlyArrivals,
+    account, lateSeconds, overrunSeconds)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(ChangedMessage, generation, event)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(HaltedMessage, generation, attempt, standing, at)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(KilledMessage, generation, at, step, returns, planned, why)

@@ -19,7 +19,7 @@ namespace ringside {
 /// A node that restarts while the others train: hello > connect (others:
 /// reconnect) > ready > (others: halt > halted > depart) start.
 
-inline constexpr int controlProtocol = 2;
+inline constexpr int controlProtocol = 3;
 inline constexpr std::size_t maxControlFrame = 65536;
 
 /// Where nodes on other machines reach a node's data socket. Without emulation alone: else all
@@ -60,6 +60,8 @@ struct FinalMessage {
     bool complete = false; ///< all steps of the generation were done
     std::int64_t earlyArrivals = 0; ///< frames that came before they had left, by the clocks
     NodeAccount account;
+    /// In cluster time: by how much the node woke up late, and computed beyond its drawn times.
+    double lateSeconds = 0, overrunSeconds = 0;
 };
 /// A fault or another change has taken effect on this node.
 struct ChangedMessage {

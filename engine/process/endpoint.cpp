@@ -92,6 +92,7 @@ public:
     bool addData(Rank peer, FrameHeader header, std::unique_ptr<CarriedValues> values);
 
     Contact contact;
+    std::int64_t handedBytes = 0;
     std::uint64_t refusedCount = 0;
     std::string lastRefusal;
 
@@ -283,6 +284,8 @@ bool NodeEndpoint::Sockets::addData(Rank peer, FrameHeader header, zmq::message_
     encodeHeader(header,
         std::span<std::byte, frameHeaderBytes>(
             static_cast<std::byte*>(frame.data()), frameHeaderBytes));
+    // A frame of ZMTP 3 begins with a byte of flags, and its size in one byte or eight.
+    handedBytes += static_cast<std::int64_t>(frame.size()) + (frame.size() <= 255 ? 2 : 9);
     if (edge->second.held)
         sendFrame(edge->second.socket, std::move(*edge->second.held), true);
     else
@@ -371,6 +374,9 @@ std::unique_ptr<CarriedValues> NodeEndpoint::keep(const DataFrame& frame) {
 }
 void NodeEndpoint::flushData() {
     m_sockets->flushData();
+}
+std::int64_t NodeEndpoint::handedBytes() const {
+    return m_sockets->handedBytes;
 }
 bool NodeEndpoint::sendTelemetry(TelemetryBatch& batch) {
     return m_sockets->sendTelemetry(batch);

@@ -94,6 +94,8 @@ public:
     bool addData(Rank peer, FrameHeader header, std::unique_ptr<CarriedValues> frame);
     std::unique_ptr<CarriedValues> frameOf(std::span<const float> values);
     void flushData();
+    /// Of all data frames so far, as ZeroMQ writes them to an unencrypted connection.
+    std::int64_t handedBytes() const;
     /// Large messages go through this memory from now on (SharedValues).
     void share(int descriptor);
     /// The values of a Shared frame. Throws Error when they are not there.

@@ -3,6 +3,7 @@
 
 #include "engine/node/world.h"
 #include "engine/process/endpoint.h"
+#include "engine/process/unsent_data.h"
 
 #include <vector>
 
@@ -24,6 +25,11 @@ public:
     /// A frame of this generation: puts its values into the message being assembled and tells the
     /// node's NIC. Throws Error when segments of a message are missing.
     void receive(const DataFrame&, Node&);
+    /// From now on, a message counts as sent only when it has left the shaped link's queue.
+    void watchShapedLink() { m_unsent.emplace(m_endpoint.handedBytes()); }
+    bool holdsUnsentData() override {
+        return m_unsent && m_unsent->exists(m_endpoint.handedBytes());
+    }
     /// What was transmitted leaves.
     void flush() { m_endpoint.flushData(); }
     PacketPool& pool() { return m_pool; }
@@ -41,6 +47,7 @@ private:
     /// other.
     std::vector<std::vector<Packet*>> m_incoming;
     std::int64_t m_headerBytes = 0;
+    std::optional<UnsentData> m_unsent;
 };
 
 } // namespace ringside

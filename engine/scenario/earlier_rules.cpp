@@ -2,6 +2,7 @@
 #include "engine/scenario/earlier_rules.h"
 
 #include "engine/scenario/architectures.h"
+#include "engine/scenario/cluster/stragglers.h"
 
 #include <algorithm>
 
@@ -26,6 +27,19 @@ Scenario withEarlierRules(Scenario scenario) {
         scenario.cluster.stragglers.clear();
     scenario.earlierRules = dependsOnEarlierRules(scenario);
     return scenario;
+}
+
+bool dependsOnAwaitedSends(const Scenario& scenario) {
+    using enum ArchitectureKind;
+    const ClusterSettings& cluster = scenario.cluster;
+    const ArchitectureKind kind = scenario.architecture.kind;
+    const bool areWorkersEqual = cluster.stragglers.empty() && cluster.nodes.empty()
+        && cluster.machines.empty() && rackCount(cluster) == 1 && cluster.jitterS == 0
+        && cluster.loss == 0 && scenario.faults.empty() && scenario.changes.empty()
+        && !computeTimesVary(scenario);
+    return (kind == Ring || kind == Hierarchical || kind == P2p || kind == P2pSharded)
+        && scenario.architecture.overlap == Overlap::WithinStep && cluster.emulate
+        && !areWorkersEqual;
 }
 
 bool overlapsShardExchanges(const Scenario& scenario) {

@@ -12,6 +12,11 @@ bool dependsOnEarlierRules(const Scenario&);
 /// Scenario::earlierRules only where that matters.
 Scenario withEarlierRules(Scenario);
 
+/// Whether Scenario::unawaitedSends can change the result. Up to 9b121172, an overlapped step of an
+/// allreduce ended before its messages had left. Equal workers on equal links have always sent
+/// theirs by then.
+bool dependsOnAwaitedSends(const Scenario&);
+
 /// Whether a transformer's per-layer exchanges of ZeRO stages 2 and 3 run beside its passes.
 bool overlapsShardExchanges(const Scenario&);
 

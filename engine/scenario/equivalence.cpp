@@ -85,6 +85,7 @@ std::string setupKey(const Scenario& scenario) {
             && !field.path.starts_with("architecture.outer"))
             field.set(key, field.value(defaults));
     key.earlierRules = key.earlierRules && dependsOnEarlierRules(scenario);
+    key.unawaitedSends = key.unawaitedSends && dependsOnAwaitedSends(scenario);
     key.architecture.kind = ArchitectureKind::Ring;
     key.cluster.workers = 0;
     key.training.epochs = 1;

@@ -336,6 +336,7 @@ struct Scenario {
     std::vector<PlannedChange> changes;
     std::optional<PythonCode> python;
     bool earlierRules = false; ///< see earlier_rules.h
+    bool unawaitedSends = false; ///< see dependsOnAwaitedSends()
 };
 
 /// Number of weights and biases of a network with these layer widths.

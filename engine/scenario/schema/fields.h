@@ -56,6 +56,8 @@ inline constexpr Condition<Scenario> recomputedMlp{
     "Applies only when an MLP recomputes its activations."};
 inline constexpr Condition<Scenario> rulesDiffer{
     dependsOnEarlierRules, "Earlier releases treated this scenario in the same way."};
+inline constexpr Condition<Scenario> sendsDiffer{
+    dependsOnAwaitedSends, "Earlier releases treated this scenario in the same way."};
 inline constexpr Condition<PlannedFault> slowing{
     [](const PlannedFault& fault) { return fault.action == FaultAction::Slow; }};
 inline constexpr Condition<PlannedFault> ofLink{[](const PlannedFault& fault) {
@@ -349,6 +351,10 @@ inline constexpr auto fieldTable<Scenario> = std::tuple{
         "epoch, receivers ignore the send order, and a transformer's ZeRO stages 2 and 3 always "
         "overlap."}
         .with(when::rulesDiffer),
+    Field{"unawaited_sends", &Scenario::unawaitedSends, "Steps do not wait for their sends",
+        "Keeps the results of stored runs and sweeps: with overlap, a worker of a ring or of peer "
+        "to peer begins its next step before its messages have left."}
+        .with(when::sendsDiffer),
 };
 
 } // namespace ringside

@@ -148,6 +148,8 @@ Scenario readScenario(
             faults.push_back(fault);
     if (!faults.empty())
         throw ScenarioError(faults);
+    if (recorded && !value.contains("unawaited_sends"))
+        scenario.unawaitedSends = dependsOnAwaitedSends(scenario);
     return recorded && !value.contains("earlier_rules") ? withEarlierRules(scenario) : scenario;
 }
 

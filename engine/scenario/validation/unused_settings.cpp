@@ -194,7 +194,7 @@ void UnusedSettings::addFile(const Scenario& written) {
     withLinks.cluster.allreduceTable.reset();
     // A workload describes its parts for every architecture.
     const auto isWorkloadPart = [&](const Setting& field) {
-        if (field.path == "earlier_rules")
+        if (field.path == "earlier_rules" || field.path == "unawaited_sends")
             return true; // of a stored sweep, for the configurations where it matters
         if (written.cluster.gpu && isWithinField(field.path, "cluster.between_racks"))
             return true; // a GPU comes with a network
@@ -252,6 +252,11 @@ void UnusedSettings::check(const Scenario& scenario, const ScenarioUse& use) {
         && !m_assigned.contains("earlier_rules"))
         m_caveats.insert("This scenario keeps the rules of the release that stored it. For today's "
                          "rules, set earlier_rules=false.");
+    if (scenario.unawaitedSends && dependsOnAwaitedSends(scenario)
+        && !m_assigned.contains("unawaited_sends"))
+        m_caveats.insert(
+            "This scenario's steps do not wait for their sends, as in the release that "
+            "stored it. For today's rule, set unawaited_sends=false.");
     if (endsDuringWarmup(scenario))
         m_caveats.insert("training.warmup_epochs is longer than the run, so the full learning rate "
                          "is never reached.");
