@@ -1213,6 +1213,10 @@
         <source>Wins when latency dominates, with small gradients.</source>
         <translation>Gewinnt, wenn die Latenz überwiegt: bei kleinen Gradienten.</translation>
     </message>
+    <message>
+        <source>The test of mini-batch-falsifier on real TCP links that the kernel limits, with the MLP of paper-models-measured. Each sample takes 0.2 ms, so an epoch has the same compute time at every batch size. Eq. 21 of arXiv 1909.02061 predicts the same epoch time too. Each run has five steps, and nothing is fitted.</source>
+        <translation>Der Test von mini-batch-falsifier auf echten TCP-Verbindungen, die der Kernel drosselt, mit dem MLP von paper-models-measured. Jedes Beispiel braucht 0,2 ms, sodass eine Epoche bei jeder Batchgröße gleich lange rechnet. Gl. 21 von arXiv 1909.02061 sagt auch dieselbe Epochenzeit voraus. Jeder Lauf hat fünf Schritte, und nichts wird angepasst.</translation>
+    </message>
 </context>
 <context>
     <name>ChartCatalog</name>
@@ -4061,10 +4065,6 @@
         <source>On real links, a server&apos;s small replies finish in turn, so early workers start sooner than predicted.</source>
         <translation>Auf echten Verbindungen kommen kleine Antworten des Servers nacheinander an, sodass frühe Worker eher beginnen als vorhergesagt.</translation>
     </message>
-    <message>
-        <source>On real links, a straggler&apos;s small gradient leaves from its socket buffers while it already computes the next one.</source>
-        <translation>Auf echten Verbindungen verlässt der kleine Gradient eines Stragglers die Socket-Puffer, während er schon den nächsten berechnet.</translation>
-    </message>
 </context>
 <context>
     <name>EpochTimeFigure</name>
@@ -4187,12 +4187,16 @@
         <translation>hohle Punkte sind Läufe (%1)</translation>
     </message>
     <message>
-        <source>the computer was busy</source>
-        <translation>der Computer war ausgelastet</translation>
-    </message>
-    <message>
         <source>measurements are from real TCP links, after start-up, slowed down up to %1× and scaled back</source>
         <translation>die Messungen stammen von echten TCP-Verbindungen, nach dem Anlauf, bis zu %1× verlangsamt und zurückgerechnet</translation>
+    </message>
+    <message>
+        <source>The prediction includes latency, which these links lack.</source>
+        <translation>Die Vorhersage enthält Latenz, die diesen Verbindungen fehlt.</translation>
+    </message>
+    <message>
+        <source>an earlier release did not wait for a straggler&apos;s sends</source>
+        <translation>eine frühere Version nicht auf das Senden eines Nachzüglers wartete</translation>
     </message>
 </context>
 <context>
@@ -6675,6 +6679,10 @@
         <source>settings and times after the change at %1</source>
         <translation>Einstellungen und Zeiten nach der Änderung bei %1</translation>
     </message>
+    <message>
+        <source>Measurement: %1 to %2 workers</source>
+        <translation>Messung: %1 bis %2 Worker</translation>
+    </message>
 </context>
 <context>
     <name>LiveEpoch</name>
@@ -6884,26 +6892,6 @@
         <translation>Ausgelassen: %1.</translation>
     </message>
     <message>
-        <source>Measure needs the program %1, from the package iproute2.</source>
-        <translation>Die Messung braucht das Programm %1 aus dem Paket iproute2.</translation>
-    </message>
-    <message>
-        <source>AppArmor restricts the user namespaces that Measure needs (%1).</source>
-        <translation>AppArmor schränkt die User-Namespaces ein, die die Messung braucht (%1).</translation>
-    </message>
-    <message>
-        <source>This system forbids the namespaces that Measure needs (%1).</source>
-        <translation>Dieses System verbietet die Namespaces, die die Messung braucht (%1).</translation>
-    </message>
-    <message>
-        <source>The kernel could not set up a link for Measure (%1).</source>
-        <translation>Der Kernel konnte keine Verbindung für die Messung einrichten (%1).</translation>
-    </message>
-    <message>
-        <source>The manual&apos;s page “Measure on real links” has a remedy.</source>
-        <translation>Abhilfe steht im Handbuch unter „Measure on real links“.</translation>
-    </message>
-    <message>
         <source>The chart has no curve to measure.</source>
         <translation>Das Diagramm hat keine messbare Kurve.</translation>
     </message>
@@ -7037,10 +7025,6 @@
         <translation>Modellfehler: Median %1 %, max. %2 %</translation>
     </message>
     <message>
-        <source>The computer was busy: close other programs and measure again.</source>
-        <translation>Der Computer war ausgelastet: Schließen Sie andere Programme und messen Sie erneut.</translation>
-    </message>
-    <message>
         <source>The order held in %1 of %2 pairs whose predictions differ by over a tenth.</source>
         <translation>Die Rangfolge stimmt bei %1 von %2 Paaren, deren Vorhersagen sich um über ein Zehntel unterscheiden.</translation>
     </message>
@@ -7051,10 +7035,6 @@
     <message>
         <source>Too few points to test the model</source>
         <translation>Zu wenige Punkte, um das Modell zu prüfen</translation>
-    </message>
-    <message>
-        <source>%1, on a busy computer</source>
-        <translation>%1, bei ausgelastetem Computer</translation>
     </message>
     <message>
         <source>%1. The predicted order held</source>
@@ -7071,6 +7051,38 @@
     <message>
         <source>Real TCP, slowed down %1× and scaled back. The time includes start-up, and transfers count as waiting.</source>
         <translation>Echtes TCP, %1× verlangsamt und zurückgerechnet. Die Zeit enthält den Anlauf, und Übertragungen zählen als Warten.</translation>
+    </message>
+    <message>
+        <source>%1 with %2</source>
+        <translation>%1 (%2)</translation>
+    </message>
+    <message>
+        <source>Left out, because %1: %2.</source>
+        <translation>Ausgelassen, weil %1: %2.</translation>
+    </message>
+    <message>
+        <source>%1 points</source>
+        <translation>%1 Punkte</translation>
+    </message>
+    <message>
+        <source>This time does not test the model, because %1.</source>
+        <translation>Diese Zeit prüft das Modell nicht, weil %1.</translation>
+    </message>
+    <message>
+        <source>the run was suspended</source>
+        <translation>der Lauf angehalten wurde</translation>
+    </message>
+    <message>
+        <source>its processes woke up late</source>
+        <translation>die Prozesse zu spät aufwachten</translation>
+    </message>
+    <message>
+        <source>gradients took longer than stated</source>
+        <translation>Gradienten länger dauerten als angegeben</translation>
+    </message>
+    <message>
+        <source>a node did not respond for %1 s</source>
+        <translation>ein Knoten %1 s lang nicht antwortete</translation>
     </message>
 </context>
 <context>
@@ -10711,6 +10723,14 @@
         <source>Latency between nodes</source>
         <translation>Latenz zwischen Knoten</translation>
     </message>
+    <message>
+        <source>Keeps the results of stored runs and sweeps: with overlap, a worker of a ring or of peer to peer begins its next step before its messages have left.</source>
+        <translation>Erhält die Ergebnisse gespeicherter Läufe und Sweeps: Mit Überlappung beginnt ein Worker eines Rings oder von Peer-to-Peer seinen nächsten Schritt, bevor seine Nachrichten gesendet sind.</translation>
+    </message>
+    <message>
+        <source>Steps do not wait for their sends</source>
+        <translation>Schritte warten nicht auf ihr Senden</translation>
+    </message>
 </context>
 <context>
     <name>SettingPhrases</name>
@@ -11062,6 +11082,69 @@
     <message>
         <source>the same %1 of compute</source>
         <translation>weiterhin %1 Rechenzeit</translation>
+    </message>
+</context>
+<context>
+    <name>Shaping</name>
+    <message>
+        <source>Shaped links need the program %1.</source>
+        <translation>Gedrosselte Verbindungen brauchen das Programm %1.</translation>
+    </message>
+    <message>
+        <source>It is part of the iproute2 tools.</source>
+        <translation>Es gehört zu den Werkzeugen von iproute2.</translation>
+    </message>
+    <message>
+        <source>This system forbids more namespaces, which shaped links need.</source>
+        <translation>Dieses System verbietet weitere Namespaces, die gedrosselte Verbindungen brauchen.</translation>
+    </message>
+    <message>
+        <source>This command lets every user create them, until the next restart:</source>
+        <translation>Dieser Befehl erlaubt allen Benutzern bis zum nächsten Neustart, sie anzulegen:</translation>
+    </message>
+    <message>
+        <source>A shaped link ran at %1 times its intended rate, so it cannot test the model.</source>
+        <translation>Eine gedrosselte Verbindung lief mit dem %1-Fachen ihrer vorgesehenen Rate und kann das Modell daher nicht prüfen.</translation>
+    </message>
+    <message>
+        <source>Close other programs and try again. If it stays wrong, this system&apos;s tc or its timers cannot shape a link.</source>
+        <translation>Schließen Sie andere Programme und versuchen Sie es erneut. Bleibt die Rate falsch, können tc oder die Timer dieses Systems keine Verbindung drosseln.</translation>
+    </message>
+    <message>
+        <source>AppArmor restricts the user namespaces that shaped links need (%1).</source>
+        <translation>AppArmor beschränkt die User-Namespaces, die gedrosselte Verbindungen brauchen (%1).</translation>
+    </message>
+    <message>
+        <source>These commands let this installation create them, and so also anyone who can replace its programs. Start Ringside again afterwards:</source>
+        <translation>Diese Befehle erlauben es dieser Installation, sie anzulegen, und damit allen, die ihre Programme ersetzen können. Starten Sie Ringside danach neu:</translation>
+    </message>
+    <message>
+        <source>This system forbids the namespaces that shaped links need (%1).</source>
+        <translation>Dieses System verbietet die Namespaces, die gedrosselte Verbindungen brauchen (%1).</translation>
+    </message>
+    <message>
+        <source>Start the container with a seccomp profile that allows unshare and setns.</source>
+        <translation>Starten Sie den Container mit einem seccomp-Profil, das unshare und setns erlaubt.</translation>
+    </message>
+    <message>
+        <source>Ask its administrator to allow user namespaces, or measure as root.</source>
+        <translation>Lassen Sie User-Namespaces von der Administration erlauben, oder messen Sie als root.</translation>
+    </message>
+    <message>
+        <source>The kernel could not set up a shaped link (%1).</source>
+        <translation>Der Kernel konnte keine gedrosselte Verbindung einrichten (%1).</translation>
+    </message>
+    <message>
+        <source>It needs the modules veth, bridge and sch_tbf. Run &quot;wsl --update&quot; in Windows to get them.</source>
+        <translation>Er braucht die Module veth, bridge und sch_tbf. Führen Sie dafür unter Windows „wsl --update“ aus.</translation>
+    </message>
+    <message>
+        <source>The modules of the running kernel are missing, as after an update. Restart the computer.</source>
+        <translation>Die Module des laufenden Kernels fehlen, etwa nach einem Update. Starten Sie den Computer neu.</translation>
+    </message>
+    <message>
+        <source>It needs the modules veth, bridge and sch_tbf, which this command loads (for a container, on its host):</source>
+        <translation>Er braucht die Module veth, bridge und sch_tbf, die dieser Befehl lädt (bei einem Container auf dessen Host):</translation>
     </message>
 </context>
 <context>
@@ -13724,8 +13807,12 @@
         <translation>Gemessen, während der Computer ausgelastet war: %1.</translation>
     </message>
     <message>
-        <source>Too short or disturbed, so the times include start-up: %1.</source>
-        <translation>Zu kurz oder gestört, daher enthalten die Zeiten die Anlaufphase: %1.</translation>
+        <source>Too short or paused, so the times include start-up: %1.</source>
+        <translation>Zu kurz oder pausiert, daher enthalten die Zeiten den Anlauf: %1.</translation>
+    </message>
+    <message>
+        <source>A run is left out, because %1: %2.</source>
+        <translation>Ein Lauf ist ausgelassen, weil %1: %2.</translation>
     </message>
 </context>
 <context>
@@ -13961,6 +14048,14 @@
     <message>
         <source>Values are means of %1 seeds.</source>
         <translation>Die Werte sind Mittel über %1 Seeds.</translation>
+    </message>
+    <message>
+        <source>range, n = %1</source>
+        <translation>Spannweite, n = %1</translation>
+    </message>
+    <message>
+        <source>Values are means of %1 runs. Whiskers reach the run farthest from the mean, on both sides.</source>
+        <translation>Die Werte sind Mittel aus %1 Läufen. Die Fehlerbalken reichen auf beiden Seiten so weit wie der Lauf mit dem größten Abstand vom Mittel.</translation>
     </message>
 </context>
 <context>
@@ -14255,6 +14350,10 @@
     <message>
         <source>Idle share</source>
         <translation>Leerlaufanteil</translation>
+    </message>
+    <message>
+        <source>Is it independent of the batch size on real links? (arXiv 1909.02061)</source>
+        <translation>Ist sie auf echten Verbindungen unabhängig von der Batchgröße? (arXiv 1909.02061)</translation>
     </message>
 </context>
 <context>
@@ -21078,6 +21177,14 @@ bei %2</translation>
     <message>
         <source>Measure</source>
         <translation>Messen</translation>
+    </message>
+    <message>
+        <source>Copy the commands</source>
+        <translation>Befehle kopieren</translation>
+    </message>
+    <message>
+        <source>setup of a measurement</source>
+        <translation>Einstellungen einer Messung</translation>
     </message>
 </context>
 <context>

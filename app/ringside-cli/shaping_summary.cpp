@@ -3,6 +3,7 @@
 
 #include "engine/prediction/epoch_estimate.h"
 #include "engine/scenario/quantity_text.h"
+#include "engine/words/disturbance_words.h"
 
 #include <cmath>
 
@@ -22,6 +23,9 @@ std::string shapingLines(const RunRow& run) {
         text += "epoch time after start-up: measured " + timeText(run.shapedEpochS) + ", model "
             + timeText(run.shapedModelEpochS) + (percent > 0 ? " (+" : " (")
             + std::to_string(percent) + " %)\n";
+    } else if (run.disturbance != Disturbance::None) {
+        text += "note: the run does not test the model, because "
+            + disturbanceText(run.disturbance).toStdString() + ". Measure again.\n";
     } else {
         text += "note: the run was too short, or was interrupted, so it does not test the model.\n";
     }

@@ -29,6 +29,7 @@
 #include "engine/sweep/sweep_input.h"
 #include "engine/sweep/sweep_migration.h"
 #include "engine/sweep/sweep_table.h"
+#include "engine/words/disturbance_words.h"
 
 #include <algorithm>
 #include <filesystem>
@@ -162,6 +163,11 @@ SweepPlan planFrom(const SweepArguments& arguments) {
         plan.base.earlierRules = true;
         for (Scenario& setup : plan.setups | std::views::values)
             setup.earlierRules = true;
+    }
+    if (stored.base.unawaitedSends && !assigns(settings, "unawaited_sends")) {
+        plan.base.unawaitedSends = true;
+        for (Scenario& setup : plan.setups | std::views::values)
+            setup.unawaitedSends = true;
     }
     if (const std::size_t equals = arguments.target.find('='); !arguments.target.empty())
         plan.target
@@ -305,7 +311,12 @@ void runAll(const SweepArguments& arguments, const SweepPlan& plan,
             });
         next = process;
         if (next != open.end()) {
-            add(**next, make(**next));
+            RunResult result = make(**next);
+            if (const QString why = disturbanceText(result.run.disturbance); !why.isEmpty()) {
+                say("note: repeating this run once, because " + why.toStdString() + '.');
+                result = make(**next);
+            }
+            add(**next, result);
             ++next;
         }
     }
@@ -364,6 +375,7 @@ int sweep(const SweepArguments& arguments) {
         say("note: the calibration is not used, because it applies only to simulated sweeps.");
     const fs::path folder(arguments.out);
     SweepTable table(folder / "sweep.csv", plan, arguments.resume);
+    table.removeDisturbed(plan);
     assignRunFiles(points, plan, table.rows());
     requireRowsOfRuns(folder, points, table);
     tellLostRecords(folder, points, table);
@@ -389,11 +401,14 @@ int sweep(const SweepArguments& arguments) {
         std::cout << sentenceOf(comparedWithFigure(sweepOfFigure(arguments.base), table.rows()))
                   << '\n';
     std::cout << meansTable(plan, means) << skippedLines(plan, skipped)
-              << "table: " << (folder / "sweep.csv").string() << std::endl;
-    int finished = 0;
-    for (const SweepMean& mean : means)
-        finished += mean.runs();
-    return finished == std::ssize(table.rows()) ? exitCode::done : exitCode::failed;
+              << disturbedLines(plan, table.rows()) << "table: " << (folder / "sweep.csv").string()
+              << std::endl;
+    const std::vector<std::string> columns = sweepColumns(plan);
+    const auto outcome
+        = static_cast<std::size_t>(std::ranges::find(columns, "outcome") - columns.begin());
+    const auto hasFinished
+        = [outcome](const auto& row) { return row.second[outcome] == "finished"; };
+    return std::ranges::all_of(table.rows(), hasFinished) ? exitCode::done : exitCode::failed;
 }
 
 } // namespace

@@ -3,18 +3,23 @@
 
 #include "app/ringside-cli/messages.h"
 #include "app/ringside-cli/sweep_cells.h"
+#include "engine/base/file_text.h"
 #include "engine/prediction/epoch_estimate.h"
 #include "engine/scenario/quantity_text.h"
-#include "engine/shaping/shaped_network.h"
+#include "engine/shaping/link_check.h"
 #include "engine/sweep/paper_sweeps.h"
 #include "engine/sweep/sweep_time.h"
+#include "engine/words/disturbance_words.h"
 
 #include <algorithm>
 #include <cmath>
+#include <filesystem>
 
 namespace ringside {
 
 namespace {
+
+constexpr std::size_t maxTableBytes = 1 << 28;
 
 /// A predicted time of a whole epoch, and how much longer the measured one is.
 std::vector<std::string> predictionCells(const SweepMean& mean, const std::string& column) {
@@ -25,6 +30,13 @@ std::vector<std::string> predictionCells(const SweepMean& mean, const std::strin
         return {"-", "-"};
     const long percent = std::lround(100 * deviationFromModel(measured, predicted));
     return {fixedText(predicted, 3), (percent > 0 ? "+" : "") + std::to_string(percent) + " %"};
+}
+
+std::vector<std::string> epochCells(const SweepPlan& plan, const SweepMean& mean) {
+    std::vector<std::string> cells{estimateText(mean, "whole_epoch_s", 1, 3)};
+    if (const auto [low, high] = mean.rangeOf("whole_epoch_s"); plan.repeats > 1)
+        cells.push_back(fixedText(low, 3) + " to " + fixedText(high, 3));
+    return cells;
 }
 
 std::vector<std::string> shapedHeads(const SweepPlan& plan) {
@@ -54,9 +66,10 @@ std::string shapedKey(const SweepPlan& plan, const std::vector<SweepMean>& means
     if (showsReportedSpeedups(plan))
         text += "speed-up: over the first architecture. reported: arXiv 1908.04207.\n";
     if (plan.repeats > 1)
-        text += "Values are means over runs; +- gives the 95 % confidence interval.\n";
+        text += "Values are means over runs; +- gives the 95 % confidence interval. range: the "
+                "fastest and the slowest run.\n";
     if (std::ranges::any_of(means, &SweepMean::includesStartUp))
-        text += "note: runs without a prediction were too short or were disturbed, and their times "
+        text += "note: runs without a prediction were too short or were paused, and their times "
                 "include start-up.\n";
     if (std::ranges::any_of(means, &SweepMean::hadBusyHost))
         text += "note: the computer was busy. Close other programs and measure again.\n";
@@ -68,8 +81,11 @@ std::string shapedKey(const SweepPlan& plan, const std::vector<SweepMean>& means
 void announceShapedSweep(const SweepPlan& plan, const std::vector<SweepPoint>& points,
     const std::optional<std::string>& folder) {
     std::map<int, std::vector<std::string>> rows;
-    if (folder)
-        rows = sweepRows(*folder, plan);
+    // Unlike sweepRows(), this does not protect the table, which the sweep may have to rewrite.
+    if (const std::string table = folder.value_or("") + "/sweep.csv";
+        folder && std::filesystem::exists(table))
+        rows = rowsOf(fileText(table, maxTableBytes), plan, table);
+    std::erase_if(rows, [&plan](const auto& row) { return !disturbedPoints(plan, {row}).empty(); });
     double seconds = 0;
     for (const SweepPoint& point : points)
         seconds += rows.contains(point.number) ? 0 : roughWallSeconds(point);
@@ -87,14 +103,31 @@ void announceShapedSweep(const SweepPlan& plan, const std::vector<SweepPoint>& p
 }
 
 std::string shapedSweepTable(const SweepPlan& plan, const std::vector<SweepMean>& means) {
-    TextTable table(joinedCells(joinedCells(axisPaths(plan), {"full epoch (s)"}),
-                        joinedCells(shapedHeads(plan), {"slowdown", "busy"})),
+    TextTable table(
+        joinedCells(joinedCells(axisPaths(plan),
+                        plan.repeats > 1 ? std::vector<std::string>{"full epoch (s)", "range"}
+                                         : std::vector<std::string>{"full epoch (s)"}),
+            joinedCells(shapedHeads(plan), {"slowdown", "busy"})),
         plan.axes.size());
     for (const SweepMean& mean : means)
-        table.add(joinedCells(joinedCells(mean.values, {estimateText(mean, "whole_epoch_s", 1, 3)}),
+        table.add(joinedCells(joinedCells(mean.values, epochCells(plan, mean)),
             joinedCells(shapedCells(plan, mean),
                 {fixedText(mean.meanOf(slowdownColumn), 0), mean.hadBusyHost() ? "yes" : "no"})));
     return table.text() + shapedKey(plan, means);
+}
+
+std::string disturbedLines(
+    const SweepPlan& plan, const std::map<int, std::vector<std::string>>& rows) {
+    std::string text;
+    for (const auto& [reason, points] : disturbedPoints(plan, rows))
+        for (const std::vector<std::string>& values : points) {
+            std::string name;
+            for (std::size_t axis = 0; axis < values.size(); ++axis)
+                name += (axis == 0 ? " with " : ", ") + plan.axes[axis].path + '=' + values[axis];
+            text += "left out: a run" + name + ", because " + disturbanceText(reason).toStdString()
+                + ". --resume measures it again.\n";
+        }
+    return text;
 }
 
 } // namespace ringside

@@ -16,4 +16,7 @@ void announceShapedSweep(const SweepPlan& plan, const std::vector<SweepPoint>& p
 /// The measured times beside those of the model, or of the sweep's paper.
 std::string shapedSweepTable(const SweepPlan& plan, const std::vector<SweepMean>& means);
 
+/// Names the runs that the means leave out; empty if there are none.
+std::string disturbedLines(const SweepPlan&, const std::map<int, std::vector<std::string>>& rows);
+
 } // namespace ringside

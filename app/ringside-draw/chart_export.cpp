@@ -208,7 +208,7 @@ Figure sweepFigure(const SweepResults& results, const std::string& source, const
     against = columnNamed("--against", options.against, fields,
         against.empty() ? usualAgainst(results.plan, result) : against);
     if (isGiven(options, "--equation") && !offersEquations(results.plan, result, against)
-        && results.plan.study != batchPaperSweep)
+        && results.plan.study != batchPaperSweep && results.plan.study != measuredBatchSweep)
         say("warning: --equation has no effect. It needs the epoch time or the throughput of "
             "paper-models or paper-models-measured, against the workers.");
     Figure figure = inLanguage(options.language, path,

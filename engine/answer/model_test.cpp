@@ -9,6 +9,7 @@
 
 #include <algorithm>
 #include <cmath>
+#include <map>
 #include <vector>
 
 namespace ringside {
@@ -84,45 +85,74 @@ QString slowdownText(std::span<const ModelTestPoint> points) {
         : ModelTestText::tr("Real TCP; nothing fitted.");
 }
 
+std::vector<ModelTestPoint> countedPoints(std::span<const ModelTestPoint> all) {
+    std::vector<ModelTestPoint> points;
+    std::ranges::copy_if(
+        all, std::back_inserter(points), &QString::isEmpty, &ModelTestPoint::whyLeftOut);
+    return points;
+}
+
+/// One sentence for each reason.
+QString leftOutText(std::span<const ModelTestPoint> all) {
+    constexpr qsizetype maxNames = 3;
+    std::map<QString, QStringList> names;
+    for (const ModelTestPoint& point : all)
+        if (!point.whyLeftOut.isEmpty())
+            names[point.whyLeftOut]
+                << ModelTestText::tr("%1 with %2").arg(point.curve, workersText(point.workers));
+    QStringList sentences;
+    for (const auto& [reason, points] : names)
+        sentences << ModelTestText::tr("Left out, because %1: %2.")
+                         .arg(reason,
+                             points.size() > maxNames
+                                 ? ModelTestText::tr("%1 points").arg(points.size())
+                                 : points.join(QStringLiteral("; ")));
+    return sentences.join(u' ');
+}
+
+QString withOrder(const QString& error, const OrderTest& order) {
+    return order.pairs == 0
+        ? error
+        : (order.failures == 0 ? ModelTestText::tr("%1. The predicted order held")
+                               : ModelTestText::tr("%1. The predicted order failed"))
+              .arg(error);
+}
+
 } // namespace
 
-bool wasMeasuredWhileBusy(std::span<const ModelTestPoint> points) {
-    return 4 * std::ranges::count(points, true, &ModelTestPoint::wasHostBusy) > std::ssize(points);
-}
-
-QString modelErrorText(std::span<const ModelTestPoint> points) {
+QString modelErrorText(std::span<const ModelTestPoint> all) {
+    const std::vector<ModelTestPoint> points = countedPoints(all);
+    const QString leftOut = leftOutText(all);
     if (points.size() < minTestPoints)
-        return {};
-    return ModelTestText::tr("Model error at %1 points: median %2 %, worst %3 %")
-        .arg(QString::number(points.size()), wholePercent(medianModelError(points)),
-            wholePercent(modelErrorOf(worstPoint(points))));
-}
-
-SetupAnswer modelTestAnswer(std::span<const ModelTestPoint> points) {
-    const OrderTest order = testOrder(points);
-    const bool wasBusy = wasMeasuredWhileBusy(points);
-    QString lead = ModelTestText::tr("Model error: median %1 %, worst %2 %")
-                       .arg(wholePercent(medianModelError(points)),
+        return leftOut;
+    QString text = ModelTestText::tr("Model error at %1 points: median %2 %, worst %3 %")
+                       .arg(QString::number(points.size()), wholePercent(medianModelError(points)),
                            wholePercent(modelErrorOf(worstPoint(points))));
+    if (points.front().slowdown > 0) // without shaped links, all architectures take about as long
+        text = withOrder(text, testOrder(points));
+    return leftOut.isEmpty() ? text : text + QStringLiteral(". ") + leftOut;
+}
+
+SetupAnswer modelTestAnswer(std::span<const ModelTestPoint> all) {
+    const std::vector<ModelTestPoint> points = countedPoints(all);
     if (points.size() < minTestPoints)
-        lead = ModelTestText::tr("Too few points to test the model");
-    else if (wasBusy)
-        lead = ModelTestText::tr("%1, on a busy computer").arg(lead);
-    else if (order.pairs > 0)
-        lead = (order.failures == 0 ? ModelTestText::tr("%1. The predicted order held")
-                                    : ModelTestText::tr("%1. The predicted order failed"))
-                   .arg(lead);
+        return {.lead = ModelTestText::tr("Too few points to test the model"),
+            .cause = leftOutText(all)};
+    const OrderTest order = testOrder(points);
+    const QString error = ModelTestText::tr("Model error: median %1 %, worst %2 %")
+                              .arg(wholePercent(medianModelError(points)),
+                                  wholePercent(modelErrorOf(worstPoint(points))));
     const QString details = order.pairs == 0
         ? ModelTestText::tr(
             "No two of these points should differ by over a tenth, so no order was tested.")
         : ModelTestText::tr(
             "The order held in %1 of %2 pairs whose predictions differ by over a tenth.")
               .arg(QString::number(order.pairs - order.failures), QString::number(order.pairs));
-    const QStringList sentences{wasBusy
-            ? ModelTestText::tr("The computer was busy: close other programs and measure again.")
-            : order.firstFailure,
+    const QStringList sentences{order.firstFailure, leftOutText(all),
         worstPointText(worstPoint(points)), slowdownText(points), details};
-    return {.lead = lead, .cause = sentences.join(u' ').simplified(), .details = details};
+    return {.lead = withOrder(error, order),
+        .cause = sentences.join(u' ').simplified(),
+        .details = details};
 }
 
 } // namespace ringside

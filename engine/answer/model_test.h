@@ -13,19 +13,16 @@ struct ModelTestPoint {
     int workers = 0;
     double measuredSeconds = 0, modelSeconds = 0;
     double slowdown = 0; ///< 0 without shaped links
-    bool wasHostBusy = false;
     QString whyFaster = {}; ///< see realLinkRemark()
+    QString whyLeftOut = {}; ///< it then counts neither for the error nor for the order
 };
 
-/// Whether over a quarter of the points were disturbed. The GUI's own drawing can disturb single
-/// ones, because a run may last only half a second.
-bool wasMeasuredWhileBusy(std::span<const ModelTestPoint>);
-
-/// "Model error at 12 points: median 2 %, worst 11 %"; empty with fewer than three points.
+/// For a chart: "Model error at 12 points: median 2 %, worst 11 %; the predicted order held", and
+/// what is left out. Fewer than three points give no error.
 QString modelErrorText(std::span<const ModelTestPoint>);
 
 /// The model's error, and whether the order of the curves held wherever their predictions differ by
-/// over a tenth. A busy computer gives no verdict on the order. There must be at least one point.
+/// over a tenth.
 SetupAnswer modelTestAnswer(std::span<const ModelTestPoint>);
 
 } // namespace ringside

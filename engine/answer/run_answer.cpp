@@ -8,6 +8,7 @@
 #include "engine/compare/compared_run.h"
 #include "engine/scenario/sample_count.h"
 #include "engine/scenario/workload.h"
+#include "engine/words/disturbance_words.h"
 #include "engine/words/number_text.h"
 #include "engine/words/verdict_words.h"
 
@@ -34,9 +35,11 @@ QString phaseBaselineName(const Phase& before, const Phase& after) {
 }
 
 QString shapedRunNote(const RunRow& run) {
-    const QString busy = QCoreApplication::translate(
-        "ModelTest", "The computer was busy: close other programs and measure again.");
-    return (run.hostBusy ? busy + u' ' : QString())
+    const QString disturbed = QCoreApplication::translate(
+        "ModelTest", "This time does not test the model, because %1.");
+    return (run.disturbance != Disturbance::None
+                   ? disturbed.arg(disturbanceText(run.disturbance)) + u' '
+                   : QString())
         + QCoreApplication::translate("ModelTest",
             "Real TCP, slowed down %1× and scaled back. The time includes start-up, and transfers "
             "count as waiting.")

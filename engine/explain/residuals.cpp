@@ -225,6 +225,9 @@ Residuals residualsOf(const std::string& runPath, const Calibration& given) {
     const Calibration calibration = calibrationOf(runPath, given);
     found.scenario = RunReader(runPath).scenario();
     found.kind = run.kind;
+    if (run.disturbance != Disturbance::None)
+        throw Error(
+            "This run was disturbed, so its time says nothing about the model. Measure again.");
     if (run.hasShapedLinks())
         found.notes.emplace_back(
             "The run used shaped links. This time includes its start-up, which "

@@ -22,7 +22,7 @@ namespace ringside {
 namespace {
 
 constexpr std::size_t longestCache = 256 << 20;
-constexpr int catalogueVersion = 19; ///< raised when LibraryEntry or setupKey() changes
+constexpr int catalogueVersion = 20; ///< raised when LibraryEntry or setupKey() changes
 constexpr std::chrono::milliseconds reportEvery{250};
 
 double realFrom(const nlohmann::json& json) {
@@ -74,7 +74,7 @@ nlohmann::json toJson(const Measurement& m) {
         {"scenario", m.scenario ? scenarioToText(*m.scenario, -1) : ""},
         {"shaped",
             m.shaped ? nlohmann::json{m.shaped->modelEpochSeconds, m.shaped->slowdown,
-                m.shaped->wasHostBusy}
+                int(m.shaped->disturbance), m.shaped->awaitedSends}
                      : nlohmann::json()}};
 }
 
@@ -95,7 +95,8 @@ Measurement measurementFrom(const nlohmann::json& json) {
     if (const std::string text = json.at("scenario"); !text.empty())
         m.scenario = uncheckedScenario(text);
     if (const nlohmann::json& shaped = json.at("shaped"); !shaped.is_null())
-        m.shaped = ShapedMeasurement{shaped.at(0), shaped.at(1), shaped.at(2)};
+        m.shaped = ShapedMeasurement{shaped.at(0), shaped.at(1),
+            Disturbance(std::clamp<int>(shaped.at(2), 0, disturbanceIds.size() - 1)), shaped.at(3)};
     for (const nlohmann::json& row : json.at("evaluations"))
         m.evaluations.push_back({row.at(0), Time::fromPicoseconds(row.at(1)), row.at(2), row.at(3),
             row.at(4), row.at(5), 0, row.at(6)});

@@ -45,12 +45,14 @@ Measurement measurementOfSetup(const Scenario& scenario, const RunRow& run) {
 }
 
 std::optional<Measurement> shapedMeasurement(const Scenario& scenario, const RunRow& run) {
-    if (!(run.shapedEpochS > 0 && run.shapedModelEpochS > 0))
+    if (!(run.shapedEpochS > 0 && run.shapedModelEpochS > 0)
+        && run.disturbance == Disturbance::None)
         return std::nullopt;
     Measurement measurement = measurementOfSetup(scenario, run);
     measurement.scenario = scenario;
     measurement.epochSeconds = run.shapedEpochS;
-    measurement.shaped = {run.shapedModelEpochS, run.shapingSlowdown, run.hostBusy};
+    measurement.shaped
+        = {run.shapedModelEpochS, run.shapingSlowdown, run.disturbance, run.linkCheck > 0};
     return measurement;
 }
 

@@ -15,7 +15,8 @@ namespace ringside {
 struct ShapedMeasurement {
     double modelEpochSeconds = 0; ///< from a simulation of the same steps
     double slowdown = 1;
-    bool wasHostBusy = false;
+    Disturbance disturbance = Disturbance::None; ///< the run then has no epoch time
+    bool awaitedSends = true; ///< false up to 9b121172
     bool isRecorded = false; ///< shipped with the program; see recorded_points.h
 };
 
@@ -48,7 +49,8 @@ Scenario scenarioOfSetupKey(const std::string& key, int workers);
 /// What a calibrated batch time depends on.
 std::string computeKey(const Scenario& scenario);
 /// The measurement of a whole run; nullopt if it was simulated, failed, has no complete epoch, or
-/// was changed by hand. A run on shaped links needs only enough steps to measure its rate.
+/// was changed by hand. A run on shaped links needs only enough steps to measure its rate, or
+/// the reason why it has none.
 std::optional<Measurement> measurementOf(const Scenario& scenario, const std::optional<RunRow>& run,
     const std::optional<EndRow>& end, const std::vector<EpochRow>& epochs,
     const std::vector<EvaluationRow>& evaluations, const std::vector<ChangeEvent>& changes,

@@ -64,6 +64,18 @@ const LibraryEntry& RunSeries::mainRun() const {
     });
 }
 
+std::optional<Scenario> RunSeries::measuredSetup() const {
+    const LibraryEntry& first = *std::ranges::min_element(runs, {}, &LibraryEntry::startedMs);
+    const auto isShaped
+        = [](const LibraryEntry& run) { return run.measurement && run.measurement->shaped; };
+    if (!isModelTestRun(first.path) || std::ranges::none_of(runs, isShaped))
+        return std::nullopt;
+    Scenario setup = first.measurement && first.measurement->scenario ? *first.measurement->scenario
+                                                                      : first.settings;
+    setup.training.steps.reset(); // see withMeasuringSteps()
+    return setup;
+}
+
 const LibraryEntry& RunSeries::baselineRun() const {
     const LibraryEntry& main = mainRun();
     const LibraryEntry* slowest = nullptr;

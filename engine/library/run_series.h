@@ -26,6 +26,8 @@ struct RunSeries {
 
     /// The fastest of the runs with the most workers. Runs without an epoch time come last.
     const LibraryEntry& mainRun() const;
+    /// The setup for which Measure was pressed; none for another series.
+    std::optional<Scenario> measuredSetup() const;
     /// What to compare mainRun() with: the slowest architecture at the same worker count, or else
     /// the first run.
     const LibraryEntry& baselineRun() const;

@@ -131,6 +131,15 @@ inline constexpr auto rowTable<ForkOrigin> = RowTable{"run", "",
             .since("''"),
     }};
 
+/// Direct evidence that a run on shaped links did not measure the model.
+enum class Disturbance : std::uint8_t { None, Suspended, LateWakeUps, SlowComputation, Hang };
+inline constexpr std::array<std::string_view, 5> disturbanceIds{
+    "none", "suspended", "late_wake_ups", "slow_computation", "hang"};
+template <>
+inline constexpr EnumWords enumWords<Disturbance>{"disturbance", disturbanceIds};
+/// Of wall time without a word from a node, after which such a run is ended.
+inline constexpr int shapedHangSeconds = 10;
+
 /// How the run was set up.
 struct RunRow {
     RunKind kind = RunKind::Measured;
@@ -149,6 +158,8 @@ struct RunRow {
     double shapingSlowdown = 0;
     double shapedEpochS = 0, shapedModelEpochS = 0;
     bool hostBusy = false;
+    Disturbance disturbance = Disturbance::None;
+    double linkCheck = 0;
 
     bool hasShapedLinks() const { return shapingSlowdown > 0; }
 };
@@ -191,6 +202,13 @@ inline constexpr auto rowTable<RunRow> = RowTable{"run", "one row: run parameter
         Column{"host_busy", &RunRow::hostBusy,
             "whether other programs kept the computer busy during a run on shaped links"}
             .since("0"),
+        Column{"disturbance", &RunRow::disturbance,
+            "why a run on shaped links does not test the model"}
+            .since("0"),
+        Column{"link_check", &RunRow::linkCheck,
+            "the timed rate of a shaped link over its intended rate; 1 for a single node. 0 for "
+            "other runs, and for older ones, whose steps did not wait for their sends"}
+            .since("0.0"),
     }};
 
 struct RoundRow {

@@ -417,7 +417,9 @@ nlohmann::ordered_json resultToJson(const RunResult& result) {
         json["shaped_links"] = {{"slowdown", run.shapingSlowdown},
             {"epoch_s", run.shapedEpochS > 0 ? Json(run.shapedEpochS) : Json()},
             {"model_epoch_s", run.shapedEpochS > 0 ? Json(run.shapedModelEpochS) : Json()},
-            {"host_busy", run.hostBusy}};
+            {"host_busy", run.hostBusy},
+            {"disturbance", disturbanceIds[static_cast<std::size_t>(run.disturbance)]},
+            {"link_check", run.linkCheck > 0 ? Json(run.linkCheck) : Json()}};
     if (!result.machines.empty())
         json["machines"] = rowsToJson(result.machines);
     if (result.run.linkBandwidthBitsPerS > 0) {

@@ -263,8 +263,10 @@ EndRow Coordinator::end(EndRow row) {
     m_journal->finish(whole ? row.cluster : m_journal->latest());
     judge(row);
     if (m_shaping) {
-        m_shaping->complete(
-            m_run, row.outcome == Outcome::Finished && m_journal->changes().empty());
+        for (Rank rank = 0; m_nodes && rank < m_nodes->count(); ++rank)
+            if (const auto& final = (*m_nodes)[rank].final)
+                m_shaping->noteDelays(final->lateSeconds, final->overrunSeconds);
+        m_shaping->complete(m_run, row, !m_journal->changes().empty());
         m_recorder->run(m_run);
     }
     row.weightsSha256 = m_journal->weightsSha256();

@@ -68,6 +68,7 @@ void Coordinator::prepare() {
         m_plan.native = true;
         m_run.kind = RunKind::Measured;
         m_run.shapingSlowdown = m_shaping->slowdown();
+        m_run.linkCheck = m_shaping->linkCheck();
     }
     m_run.startedAt = utcNow();
     m_run.samples = samples;
@@ -106,12 +107,12 @@ void Coordinator::startNodes() {
 /// Who lives comes, even if others keep the computer busy for a minute; who waits for a disk that
 /// has gone does not.
 void Coordinator::meet() {
-    const milliseconds limit(90000 + 100 * m_nodes->count());
+    const milliseconds limit(m_shaping ? 1000 * shapedHangSeconds : 90000 + 100 * m_nodes->count());
     await([this] { return m_nodes->hub().greeted() == m_nodes->count(); }, limit, "start up");
     m_nodes->introduceAll();
     const auto ready = [](const RunNode& node) { return node.ready; };
-    await([&] { return std::ranges::all_of(*m_nodes, ready); }, limit + milliseconds(20000),
-        "connect and read their data");
+    await([&] { return std::ranges::all_of(*m_nodes, ready); },
+        limit + milliseconds(m_shaping ? 0 : 20000), "connect and read their data");
 }
 
 void Coordinator::calibrate() {

@@ -8,6 +8,7 @@
 #include "engine/scenario/code/python_code.h"
 
 #include "engine/process/process_clock.h"
+#include "engine/shaping/shaped_run.h"
 #include "engine/theory/model.h"
 
 #include <algorithm>
@@ -30,6 +31,8 @@ void Coordinator::lookAfterSleep() {
     const std::int64_t now = monotonicNanoseconds();
     for (Rank rank = 0; rank < m_nodes->count(); ++rank)
         (*m_nodes)[rank].heardAt = now;
+    if (m_shaping && m_training)
+        m_shaping->noteSuspension();
     m_excusedUntil = now;
     m_nextLook = now + lookEvery; // the nodes may be woken a moment later
     m_lastOrder += sleep->counted;
@@ -69,13 +72,22 @@ void Coordinator::lookAfterStopped(Rank rank) {
 void Coordinator::lookAfterSilent(Rank rank) {
     RunNode& node = (*m_nodes)[rank];
     const std::int64_t since = std::max(node.heardAt, m_time->origin());
-    if (!node.lives() || node.final || m_time->paused() || node.saidSilent || node.saidStopped
-        || m_sleep.lastLook() - since < silentAfter)
+    if (!node.lives() || node.final || m_time->paused())
+        return;
+    const std::int64_t silence = m_sleep.lastLook() - since;
+    // Nobody will resume a node of a measurement, which is spoiled anyway.
+    const bool hangs
+        = m_shaping && !node.frozenAt && silence > shapedHangSeconds * std::int64_t{1'000'000'000};
+    if (!hangs && (node.saidSilent || node.saidStopped || silence < silentAfter))
         return;
     node.saidSilent = true;
     std::string state;
     if (const char letter = m_nodes->supervisor().state(rank); letter != '\0')
         state = letter;
+    if (hangs)
+        throw RunFailed(
+            {.topic = Topic::Silent, .node = rank, .amount = shapedHangSeconds, .text = state},
+            m_scenario.cluster.workers);
     warn({.topic = Topic::Silent, .node = rank, .amount = silentAfter * 1e-9, .text = state});
 }
 

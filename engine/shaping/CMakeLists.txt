@@ -1,2 +1,2 @@
 ringside_depends(engine/base engine/record engine/scenario engine/sim engine/trace)
-ringside_room()
+ringside_room(LINK Qt6::Core)

@@ -4,9 +4,13 @@
 #include "engine/base/subprocess.h"
 
 #include <fcntl.h>
+#include <linux/capability.h>
 #include <sched.h>
+#include <sys/socket.h>
+#include <sys/syscall.h>
 #include <sys/wait.h>
 
+#include <algorithm>
 #include <array>
 #include <cerrno>
 #include <cmath>
@@ -23,33 +27,27 @@ using Cause = ShapingUnavailable::Cause;
 /// Above the descriptors that a child process gets, which are in place before it calls enter().
 constexpr int minNamespaceDescriptor = 8;
 
-std::string unavailableText(Cause cause, const std::string& detail) {
-    const std::string manual = " For a remedy, see \"Measure on real links\" in the manual. The "
-                               "example `measured` needs no shaped links.";
-    switch (cause) {
-    case Cause::MissingTool:
-        return "Shaped links need the program " + detail
-            + ". Install the package iproute2 (on Fedora: iproute-tc).";
-    case Cause::Forbidden:
-        return "This system forbids the user and network namespaces that shaped links need ("
-            + detail + ")." + manual;
-    case Cause::AppArmor:
-        return "AppArmor restricts the user namespaces that shaped links need (" + detail + ")."
-            + manual;
-    case Cause::Kernel:
-        break;
-    }
-    return "The kernel could not set up a shaped link (" + detail + ")." + manual;
+/// A user namespace would take away root's access to other users' files, such as these programs.
+bool mayCreateNetworks() {
+    __user_cap_header_struct header{_LINUX_CAPABILITY_VERSION_3, 0};
+    std::array<__user_cap_data_struct, _LINUX_CAPABILITY_U32S_3> sets{};
+    constexpr unsigned needed = CAP_TO_MASK(CAP_SYS_ADMIN) | CAP_TO_MASK(CAP_NET_ADMIN);
+    return geteuid() == 0 && syscall(SYS_capget, &header, sets.data()) == 0
+        && (sets[0].effective & needed) == needed;
 }
 
-Cause causeOfRefusal() {
-    const UniqueFd setting(
-        open("/proc/sys/kernel/apparmor_restrict_unprivileged_userns", O_RDONLY | O_CLOEXEC));
-    char digit = '0';
-    const bool isRestricted = read(setting.get(), &digit, 1) == 1 && digit != '0';
-    const bool isContainer
-        = access("/.dockerenv", F_OK) == 0 || access("/run/.containerenv", F_OK) == 0;
-    return isRestricted && !isContainer ? Cause::AppArmor : Cause::Forbidden;
+/// A process with threads can neither create nor enter a user namespace, so a child does. It shares
+/// this process's descriptors. Returns the child's result, which is 0 or an errno.
+int runInChild(std::function<int()> work) {
+    std::vector<std::max_align_t> stack(8192);
+    const auto call
+        = [](void* function) { return (*static_cast<std::function<int()>*>(function))(); };
+    const pid_t child = clone(call, stack.data() + stack.size(), CLONE_FILES, &work);
+    if (child < 0)
+        return errno;
+    int status = -1;
+    while (waitpid(child, &status, __WALL) < 0 && errno == EINTR) { }
+    return WIFEXITED(status) ? WEXITSTATUS(status) : EPERM;
 }
 
 /// Debian leaves sbin out of an ordinary user's PATH.
@@ -69,12 +67,6 @@ UniqueFd reservedDescriptor() {
     return reserved;
 }
 
-struct NamespaceRequest {
-    std::string userMap, groupMap;
-    int user = -1;
-    std::vector<int> networks;
-};
-
 bool writeProcFile(const char* path, std::string_view text) {
     const UniqueFd file(open(path, O_WRONLY | O_CLOEXEC));
     return file.get() >= 0 && write(file.get(), text.data(), text.size()) >= 0;
@@ -83,20 +75,6 @@ bool writeProcFile(const char* path, std::string_view text) {
 bool openAs(const char* path, int descriptor) {
     const UniqueFd file(open(path, O_RDONLY | O_CLOEXEC));
     return file.get() >= 0 && dup3(file.get(), descriptor, O_CLOEXEC) >= 0;
-}
-
-/// Runs in a child that shares its parent's descriptor table. Returns 0 or errno.
-int openNamespaces(void* argument) {
-    const auto& request = *static_cast<const NamespaceRequest*>(argument);
-    if (unshare(CLONE_NEWUSER) != 0 || !writeProcFile("/proc/self/setgroups", "deny")
-        || !writeProcFile("/proc/self/uid_map", request.userMap)
-        || !writeProcFile("/proc/self/gid_map", request.groupMap)
-        || !openAs("/proc/self/ns/user", request.user))
-        return errno;
-    for (const int network : request.networks)
-        if (unshare(CLONE_NEWNET) != 0 || !openAs("/proc/self/ns/net", network))
-            return errno;
-    return 0;
 }
 
 std::string hardwareAddress(int node) {
@@ -131,13 +109,9 @@ std::string queueCommand(const std::string& device, double bitsPerS) {
 
 } // namespace
 
-ShapingUnavailable::ShapingUnavailable(Cause cause, std::string detail)
-    : Error(unavailableText(cause, detail))
-    , m_cause(cause)
-    , m_detail(std::move(detail)) { }
-
 ShapedNetwork::ShapedNetwork(std::span<const double> bitsPerS)
-    : m_user(reservedDescriptor())
+    : m_rates(bitsPerS.begin(), bitsPerS.end())
+    , m_user(mayCreateNetworks() ? UniqueFd() : reservedDescriptor())
     , m_switch(reservedDescriptor()) {
     const std::string ip = networkTool("ip"), tc = networkTool("tc");
     while (m_nodes.size() < bitsPerS.size())
@@ -160,24 +134,40 @@ std::string ShapedNetwork::addressOf(int node) {
     return "10.77.0." + std::to_string(node + 1);
 }
 
-/// A process with threads cannot create a user namespace, so a child does.
 void ShapedNetwork::createNamespaces() {
-    NamespaceRequest request{"0 " + std::to_string(geteuid()) + " 1",
-        "0 " + std::to_string(getegid()) + " 1", m_user.get(), {m_switch.get()}};
-    for (const UniqueFd& node : m_nodes)
-        request.networks.push_back(node.get());
-    std::vector<std::max_align_t> stack(8192);
-    const pid_t child = clone(openNamespaces, stack.data() + stack.size(), CLONE_FILES, &request);
-    if (child < 0)
-        throw ShapingUnavailable(Cause::Forbidden, std::strerror(errno));
-    int status = -1;
-    while (waitpid(child, &status, __WALL) < 0 && errno == EINTR) { }
-    const int error = WIFEXITED(status) ? WEXITSTATUS(status) : EPERM;
-    if (error == ENOSPC)
-        throw ShapingUnavailable(
-            Cause::Forbidden, "user.max_user_namespaces, user.max_net_namespaces");
+    const std::string userMap = "0 " + std::to_string(geteuid()) + " 1",
+                      groupMap = "0 " + std::to_string(getegid()) + " 1";
+    const auto createUser = [&] {
+        return unshare(CLONE_NEWUSER) == 0 && writeProcFile("/proc/self/setgroups", "deny")
+            && writeProcFile("/proc/self/uid_map", userMap)
+            && writeProcFile("/proc/self/gid_map", groupMap)
+            && openAs("/proc/self/ns/user", m_user.get());
+    };
+    const auto createNetwork = [](const UniqueFd& network) {
+        return unshare(CLONE_NEWNET) == 0 && openAs("/proc/self/ns/net", network.get());
+    };
+    const int error = runInChild([&] {
+        return (m_user.get() < 0 || createUser()) && createNetwork(m_switch)
+                && std::ranges::all_of(m_nodes, createNetwork)
+            ? 0
+            : errno;
+    });
     if (error != 0)
-        throw ShapingUnavailable(causeOfRefusal(), std::strerror(error));
+        throw ShapingUnavailable(
+            error == ENOSPC ? Cause::NamespaceLimit : Cause::Refused, std::strerror(error));
+}
+
+UniqueFd ShapedNetwork::openSocket(int node) const {
+    UniqueFd reserved = reservedDescriptor();
+    const int error = runInChild([&] {
+        enter(node);
+        const UniqueFd opened(socket(AF_INET, SOCK_STREAM | SOCK_NONBLOCK | SOCK_CLOEXEC, 0));
+        return dup3(opened.get(), reserved.get(), O_CLOEXEC) < 0 ? errno : 0;
+    });
+    if (error != 0)
+        throw Error(
+            std::string("Cannot open a socket on a shaped link: ") + std::strerror(error) + '.');
+    return reserved;
 }
 
 void ShapedNetwork::enter(int node) const {
@@ -186,7 +176,8 @@ void ShapedNetwork::enter(int node) const {
 
 /// The process must never go on in the real network.
 void ShapedNetwork::enter(const UniqueFd& network) const {
-    if (setns(m_user.get(), CLONE_NEWUSER) == 0 && setns(network.get(), CLONE_NEWNET) == 0)
+    if ((m_user.get() < 0 || setns(m_user.get(), CLONE_NEWUSER) == 0)
+        && setns(network.get(), CLONE_NEWNET) == 0)
         return;
     constexpr std::string_view message = "setns: Operation not permitted\n";
     [[maybe_unused]] const ssize_t written = write(STDERR_FILENO, message.data(), message.size());
@@ -206,17 +197,8 @@ void ShapedNetwork::runBatch(
     const std::string message
         = pread(output.get(), text.data(), text.size() - 1, 0) > 0 ? text.data() : "failed";
     throw ShapingUnavailable(
-        message.find("not permitted") == std::string::npos ? Cause::Kernel : causeOfRefusal(),
+        message.find("not permitted") == std::string::npos ? Cause::Kernel : Cause::Refused,
         tool + ": " + message.substr(0, message.find('\n')));
-}
-
-std::optional<ShapingUnavailable> whyShapingIsUnavailable() {
-    try {
-        const ShapedNetwork network(std::array{1e7});
-        return std::nullopt;
-    } catch (const ShapingUnavailable& error) {
-        return error;
-    }
 }
 
 } // namespace ringside

@@ -1,34 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/base/error.h"
 #include "engine/base/unique_fd.h"
+#include "engine/shaping/shaping_unavailable.h"
 
-#include <cstdint>
-#include <optional>
 #include <span>
+#include <vector>
 
 namespace ringside {
-
-/// This system cannot provide shaped links.
-class ShapingUnavailable : public Error {
-public:
-    enum class Cause : std::uint8_t {
-        MissingTool, ///< ip or tc
-        Forbidden, ///< user or network namespaces, as in containers
-        AppArmor, ///< as on Ubuntu 24.04
-        Kernel, ///< ip or tc failed, for example without the module veth or sch_tbf
-    };
-    ShapingUnavailable(Cause, std::string detail);
-
-    Cause cause() const { return m_cause; }
-    /// The tool's name, or the system's own message.
-    const std::string& detail() const { return m_detail; }
-
-private:
-    Cause m_cause;
-    std::string m_detail;
-};
 
 /// A network namespace per node, each linked to one switch at a rate that the kernel limits. There
 /// is no route to any other network. The namespaces have no names, so the kernel removes them when
@@ -41,6 +20,9 @@ public:
     static std::string addressOf(int node);
     /// Moves the calling process to a node, or ends it. For use between fork and exec.
     void enter(int node) const;
+    const std::vector<double>& rates() const { return m_rates; }
+    /// A non-blocking TCP socket of that node. Throws Error.
+    UniqueFd openSocket(int node) const;
 
 private:
     void createNamespaces();
@@ -48,11 +30,10 @@ private:
     void runBatch(
         const std::string& tool, const UniqueFd& network, const std::string& commands) const;
 
-    UniqueFd m_user, m_switch;
+    std::vector<double> m_rates;
+    UniqueFd m_user; ///< none for root
+    UniqueFd m_switch;
     std::vector<UniqueFd> m_nodes;
 };
-
-/// Builds one link to find out, which takes some tens of milliseconds.
-std::optional<ShapingUnavailable> whyShapingIsUnavailable();
 
 } // namespace ringside

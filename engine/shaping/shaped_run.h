@@ -18,15 +18,25 @@ public:
     double slowdown() const { return m_slowdown; }
     const ShapedNetwork& network() const { return m_network; }
     StepRate& rate() { return m_rate; }
+    double linkCheck() const { return m_linkCheck; }
 
-    /// Adds the results once the nodes have exited. Only an undisturbed run tests the model.
-    void complete(RunRow&, bool isUndisturbed) const;
+    void noteSuspension() { m_wasSuspended = true; }
+    /// What one node has counted, in cluster seconds.
+    void noteDelays(double lateSeconds, double overrunSeconds);
+    /// Adds the results once the nodes have exited. Only a run that finished unchanged and without
+    /// evidence of a disturbance tests the model. Its distance from the model is no such evidence.
+    void complete(RunRow&, const EndRow&, bool wasChanged) const;
 
 private:
+    Disturbance disturbanceOf(const EndRow&) const;
+
     const Scenario& m_scenario;
     double m_slowdown;
     ShapedNetwork m_network;
+    double m_linkCheck;
     StepRate m_rate;
+    bool m_wasSuspended = false;
+    double m_lateSeconds = 0, m_overrunSeconds = 0; ///< the most of any node
     HostLoad m_load;
 };
 

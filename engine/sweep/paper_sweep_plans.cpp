@@ -81,7 +81,18 @@ constexpr const char* measuredModelPlan = R"({
       "training": { "batch": 8, "steps": 5 } } },
   "vary": { "run.setup": ["1 PS", "2 PS", "P2P", "P2P sharded", "Ring"],
     "cluster.workers": [1, 2, 3, 4, 5, 6, 7] },
-  "repeat": 1, "shaped_links": true
+  "repeat": 3, "shaped_links": true
+})";
+
+constexpr const char* measuredBatchPlan = R"({
+  "ringside_sweep": 1,
+  "scenario": { "name": "paper-batch-measured",
+    "notes": "The test of mini-batch-falsifier on real TCP links that the kernel limits, with the MLP of paper-models-measured. Each sample takes 0.2 ms, so an epoch has the same compute time at every batch size. Eq. 21 of arXiv 1909.02061 predicts the same epoch time too. Each run has five steps, and nothing is fitted.",
+    "cluster": { "workers": 4, "latency_s": 1e-6, "compute": { "kind": "per_sample", "seconds": 0.0002 } },
+    "model": { "layers": [196, 784, 80, 10] },
+    "training": { "batch": 100, "steps": 5 } },
+  "vary": { "training.batch": [50, 100, 200] },
+  "repeat": 3, "shaped_links": true
 })";
 
 constexpr const char* batchPlan = R"({
@@ -323,6 +334,9 @@ std::vector<BuiltInSweep> paperSweeps() {
         {measuredModelSweep, "Do the equations hold on real links? (arXiv 1909.02061)",
             measuredModelPlan, "samples_per_s"},
         {batchPaperSweep, "Is an epoch's communication independent of the batch size?", batchPlan},
+        {measuredBatchSweep,
+            "Is it independent of the batch size on real links? (arXiv 1909.02061)",
+            measuredBatchPlan},
         {overlapPaperSweep, "Is overlap the ring's advantage? (arXiv 1909.02061)", overlapPlan},
         {orderPaperSweep, "Does it help to send layers by size?", orderPlan},
         {"paper-compute", "Does the ranking depend on the compute time? (arXiv 1909.02061)",

@@ -17,7 +17,8 @@ inline constexpr std::string_view modelPaperSweep
     accuracyPaperSweep = "paper-accuracy", baselinePaperSweep = "paper-baselines",
     streakPaperSweep = "paper-streaks", driftPaperSweep = "paper-drift",
     measuredModelSweep = "paper-models-measured", measuredEagerSweep = "paper-eager-measured",
-    lossCurvesSweep = "paper-loss-curves", accuracyCurvesSweep = "paper-accuracy-curves";
+    measuredBatchSweep = "paper-batch-measured", lossCurvesSweep = "paper-loss-curves",
+    accuracyCurvesSweep = "paper-accuracy-curves";
 std::vector<BuiltInSweep> paperSweeps();
 
 inline constexpr std::string_view stragglerDelayPath = "cluster.stragglers[0].delay_s";
@@ -25,7 +26,7 @@ inline constexpr std::string_view stragglerDelayPath = "cluster.stragglers[0].de
 /// Whether the sweep's results are shown beside the equations of arXiv 1909.02061.
 inline bool showsPublishedEquations(const SweepPlan& plan) {
     return plan.study == modelPaperSweep || plan.study == batchPaperSweep
-        || plan.study == measuredModelSweep;
+        || plan.study == measuredModelSweep || plan.study == measuredBatchSweep;
 }
 
 inline bool showsReportedSpeedups(const SweepPlan& plan) {

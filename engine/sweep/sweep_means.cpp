@@ -51,6 +51,13 @@ double SweepMean::meanOf(const std::string& column) const {
     return found == estimates.end() ? NAN : found->second.mean;
 }
 
+std::pair<double, double> SweepMean::rangeOf(const std::string& column) const {
+    std::pair<double, double> range{NAN, NAN};
+    for (const auto& [seed, value] : bySeed(column))
+        range = {std::fmin(range.first, value), std::fmax(range.second, value)};
+    return range;
+}
+
 bool SweepMean::hadBusyHost() const {
     return meanOf(hostBusyColumn) > 0;
 }
@@ -62,7 +69,8 @@ bool SweepMean::includesStartUp() const {
 std::vector<SweepMean> sweepMeans(
     const SweepPlan& plan, const std::map<int, std::vector<std::string>>& rows) {
     const std::vector<std::string> columns = sweepColumns(plan);
-    const std::size_t outcome = columnOf(columns, "outcome");
+    const std::size_t outcome = columnOf(columns, "outcome"),
+                      disturbance = columnOf(columns, disturbanceColumn);
     std::vector<std::string> averaged = sweepMeanColumns();
     if (plan.shapesLinks)
         averaged.insert(averaged.end(), {slowdownColumn, shapedModelColumn, hostBusyColumn});
@@ -72,7 +80,7 @@ std::vector<SweepMean> sweepMeans(
         const std::vector<std::string> values(
             first, first + static_cast<std::ptrdiff_t>(plan.axes.size()));
         const auto place = placeOf(plan, values);
-        if (!place || row[outcome] != "finished")
+        if (!place || row[outcome] != "finished" || !row[disturbance].empty())
             continue;
         SweepMean& mean = groups[*place];
         mean.values.resize(
@@ -109,6 +117,17 @@ std::vector<SweepMean> sweepMeans(
         mean.exceedsMemory = memoryExcess(scenario).has_value();
     }
     return means;
+}
+
+std::map<std::string, std::set<std::vector<std::string>>> disturbedPoints(
+    const SweepPlan& plan, const std::map<int, std::vector<std::string>>& rows) {
+    const std::size_t column = columnOf(sweepColumns(plan), disturbanceColumn);
+    std::map<std::string, std::set<std::vector<std::string>>> points;
+    for (const auto& [number, row] : rows)
+        if (const auto place = placeOf(plan, std::span(row).subspan(2, plan.axes.size()));
+            place && !row[column].empty())
+            points[row[column]].insert(valuesAt(plan, *place));
+    return points;
 }
 
 std::optional<double> notableUnapplied(const SweepMean& mean) {

@@ -156,6 +156,7 @@ Scenario uncheckedScenarioAt(const SweepPlan& plan, const std::vector<std::strin
             evaluateBySteps(scenario);
         if (scenario.earlierRules)
             scenario = withEarlierRules(scenario);
+        scenario.unawaitedSends = scenario.unawaitedSends && dependsOnAwaitedSends(scenario);
         return plan.steadyState ? withSteadyState(scenario) : scenario;
     } catch (const ScenarioError& error) {
         refuseAt(plan, values, error.faults());

@@ -127,10 +127,13 @@ RunMetrics rowMetrics(const RunResult& result) {
 
 void addShaping(std::vector<std::string>& row, const RunRow& run) {
     if (!run.hasShapedLinks())
-        return row.resize(row.size() + 3);
+        return row.resize(row.size() + 4);
     row.push_back(decimal(run.shapingSlowdown));
     row.push_back(run.shapedEpochS > 0 ? decimal(run.shapedModelEpochS) : "");
     row.emplace_back(run.hostBusy ? "1" : "0");
+    row.emplace_back(run.disturbance == Disturbance::None
+            ? ""
+            : disturbanceIds[static_cast<std::size_t>(run.disturbance)]);
 }
 
 } // namespace
@@ -146,7 +149,7 @@ std::vector<std::string> sweepColumns(const SweepPlan& plan) {
     columns.insert(columns.end(),
         {"wait_compute_s", lateStreakColumn, stalenessColumn, "tokens_per_s", "memory_verdict",
             neverAppliedColumn, driftColumn, safeDriftColumn, targetRoundsColumn, targetTimeColumn,
-            slowdownColumn, shapedModelColumn, hostBusyColumn});
+            slowdownColumn, shapedModelColumn, hostBusyColumn, disturbanceColumn});
     return columns;
 }
 

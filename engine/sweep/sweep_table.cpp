@@ -3,6 +3,7 @@
 
 #include "engine/base/export_file.h"
 #include "engine/export/csv_cells.h"
+#include "engine/record/new_run_file.h"
 #include "engine/record/schema.h"
 #include "engine/sweep/sweep_migration.h"
 
@@ -148,6 +149,25 @@ void SweepTable::readRows(const SweepPlan& plan) {
 void SweepTable::append(const SweepPoint& point, std::vector<std::string> row) {
     write(line(row));
     m_rows[point.number] = std::move(row);
+}
+
+void SweepTable::removeDisturbed(const SweepPlan& plan) {
+    const auto cellOf = [this](const std::vector<std::string>& row, const char* column) {
+        return row[static_cast<std::size_t>(
+            std::ranges::find(m_columns, column) - m_columns.begin())];
+    };
+    const std::filesystem::path folder = std::filesystem::path(m_path).parent_path();
+    const auto removed = std::erase_if(m_rows, [&](const auto& entry) {
+        if (cellOf(entry.second, disturbanceColumn).empty())
+            return false;
+        // The table may come from somebody else, so only a run file of this folder is removed.
+        const std::filesystem::path record = cellOf(entry.second, "record");
+        if (record == record.filename() && record.extension() == ".ringside")
+            removeRunFile((folder / record).string());
+        return true;
+    });
+    if (removed > 0)
+        rewrite(plan);
 }
 
 void SweepTable::write(const std::string& text) {

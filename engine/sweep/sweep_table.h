@@ -7,6 +7,7 @@
 
 #include <map>
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -30,6 +31,8 @@ public:
     /// The rows that are there, by number of their run.
     const std::map<int, std::vector<std::string>>& rows() const { return m_rows; }
     void append(const SweepPoint&, std::vector<std::string> row);
+    /// Removes the rows of disturbed runs with their files, so that they are measured again.
+    void removeDisturbed(const SweepPlan&);
 
 private:
     void openLocked(bool resume);
@@ -68,6 +71,7 @@ struct SweepMean {
     int runs() const { return static_cast<int>(repeats.size()); }
     BySeed bySeed(const std::string& column) const;
     double meanOf(const std::string& column) const; ///< NaN if unknown
+    std::pair<double, double> rangeOf(const std::string& column) const; ///< over the runs; the same
     bool hadBusyHost() const; ///< during any run on shaped links
     bool includesStartUp() const; ///< a run on shaped links gave no steady rate
 };
@@ -92,6 +96,11 @@ inline constexpr const char *targetRoundsColumn = "rounds_to_target",
 inline constexpr const char *slowdownColumn = "shaping_slowdown",
                             *shapedModelColumn = "shaped_model_epoch_s",
                             *hostBusyColumn = "host_busy";
+/// A Disturbance's id, or empty. Means leave a disturbed run out.
+inline constexpr const char* disturbanceColumn = "disturbance";
+/// The values of the grid points that lack a run for that reason, by the reason's id.
+std::map<std::string, std::set<std::vector<std::string>>> disturbedPoints(
+    const SweepPlan&, const std::map<int, std::vector<std::string>>& rows);
 /// An estimate: the speed-up over the first architecture according to shapedModelColumn.
 inline constexpr const char* modelSpeedupColumn = "model_speedup";
 

@@ -44,6 +44,7 @@ Scenario baseOf(const json& value) {
         const json settings = value.value("architecture", json::object());
         stored.emplace(
             "earlier_rules", settings.contains("period") && settings.contains("servers"));
+        stored.emplace("unawaited_sends", true);
         return scenarioOfRecord(jsonText(stored));
     }
     if (!value.is_string())

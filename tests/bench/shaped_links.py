@@ -38,7 +38,6 @@ QUEUES = {
     echo filter add dev $device parent 2: protocol ip u32 match ip $end 10.77.0.$peer flowid 2:$peer
   done
 done | {TC} -batch -""",
-    "no shaping": "exit 0",
 }
 
 
@@ -61,7 +60,7 @@ def rate(cli):
             cwd=folder, stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True) as training:
         next(line for line in training.stdout if '"running"' in line)
         print('{"do":"pause"}', file=training.stdin, flush=True)
-        first, second = (f"nsenter -t {pid} -U -n --preserve-credentials iperf3".split() for pid in
+        first, second = (f"nsenter -t {pid} {'-U' if os.geteuid() else ''} -n --preserve-credentials iperf3".split() for pid in
                          Path(f"/proc/{training.pid}/task/{training.pid}/children").read_text().split())
         rates = []
         for direction in ([], ["--reverse"]):
@@ -111,6 +110,9 @@ def measure_once(cli, display, choices):
         for file in Path(home).rglob("*model-test*.ringside"):
             result = run(cli, f"inspect {file}")
             links = result["shaped_links"]
+            if links["epoch_s"] is None:
+                print("  disturbed:", links["disturbance"])
+                continue
             errors.setdefault(result["scenario"]["architecture"]["kind"], []).append(
                 100 * abs(links["epoch_s"] / links["model_epoch_s"] - 1))
         print("  median (worst) error:", ", ".join(f"{kind} {statistics.median(values):.1f} ({max(values):.1f}) %"
@@ -132,8 +134,8 @@ def record(cli):
         subprocess.run([cli, *command.split()], cwd=folder, check=True)
         with Path(folder, "links/sweep.csv").open(encoding="utf-8-sig") as table:
             results = [run(cli, f"inspect {folder}/links/{row['record']}") for row in csv.DictReader(table)]
-    if any(result["shaped_links"]["host_busy"] for result in results):
-        sys.exit("The computer was busy.")
+    if any(result["shaped_links"]["epoch_s"] is None for result in results):
+        sys.exit("A run was disturbed.")
     points = [{"architecture": result["scenario"]["architecture"]["kind"],
                "workers": result["scenario"]["cluster"]["workers"],
                **{key: round(result["shaped_links"][key], 4) for key in ("epoch_s", "model_epoch_s", "slowdown")}}

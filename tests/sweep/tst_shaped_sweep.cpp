@@ -42,7 +42,7 @@ private slots:
         const SweepPlan plan = builtInPlan(measuredModelSweep);
         const auto parameters = parameterCount(builtInPlan(modelPaperSweep).base.model.layers);
         const std::vector<SweepPoint> points = sweepPoints(plan);
-        QCOMPARE(points.size(), placesOf(plan));
+        QCOMPARE(points.size(), 3 * placesOf(plan));
         for (const SweepPoint& point : points)
             QCOMPARE(parameterCount(point.scenario.model.layers), parameters);
     }

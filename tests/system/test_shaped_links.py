@@ -20,6 +20,7 @@ CAN_SHAPE = TC and not subprocess.run(
     f"unshare -Urnm {TC} qdisc add dev lo root tbf rate 1mbit burst 2k limit 2k",
     shell=True, capture_output=True, check=False).returncode
 RUN = "run first-run --shaped-links"
+NO_USER_NAMESPACES = "echo 0 >/proc/sys/user/max_user_namespaces"
 
 
 class Case(unittest.TestCase):
@@ -38,9 +39,40 @@ class Case(unittest.TestCase):
     def json(self, command):
         return json.loads(self.cli(command + " --json").stdout)
 
+    def measured(self, command):
+        """The result of a run that nothing has disturbed."""
+        for _ in range(5):
+            for file in self.folder.glob("*.ringside"):
+                file.unlink()
+            result = self.json(command)
+            if result["shaped_links"]["disturbance"] == "none":
+                return result
+        self.fail(f"five runs were disturbed: {result['shaped_links']}")
+
     def assert_refused(self, command, cause, code=2, prefix=()):
         self.assertRegex(self.cli(command, code, prefix).stderr, cause)
         self.assertEqual(list(self.folder.glob("*.ringside")), [])
+
+
+class Package(Case):
+    def test_the_profile_is_enabled_only_where_apparmor_knows_it(self):
+        def script(name, action):
+            subprocess.run([Path(__file__).parents[2] / "packaging/linux" / name, action], check=True,
+                           env={**os.environ, "DPKG_ROOT": str(self.folder)})
+
+        profile = self.folder / "etc/apparmor.d/ringside"
+        (profile.parent / "abi").mkdir(parents=True)
+        script("postinst", "configure")
+        self.assertFalse(profile.is_symlink())
+        (profile.parent / "abi/4.0").touch()
+        for name, action, exists in (("postinst", "configure", True), ("postinst", "configure", True),
+                                     ("prerm", "upgrade", True), ("prerm", "remove", False)):
+            script(name, action)
+            self.assertEqual(profile.is_symlink(), exists)
+        profile.write_text("an administrator's")
+        script("postinst", "configure")
+        script("prerm", "remove")
+        self.assertEqual(profile.read_text(), "an administrator's")
 
 
 class Limits(Case):
@@ -91,7 +123,7 @@ class Shaping(Case):
     def test_it_trains_the_stated_scenario(self):
         for kind in ("ring", "ps"):
             setup = f"first-run --architecture {kind} --set steps=4 --set workers=2"
-            shaped = self.json(f"run {setup} --shaped-links --record {kind}.ringside")
+            shaped = self.measured(f"run {setup} --shaped-links --record {kind}.ringside")
             simulated = self.json(f"simulate {setup} --train")
             self.assertEqual(shaped["kind"], "measured")
             self.assertEqual(shaped["scenario"], simulated["scenario"])
@@ -105,7 +137,7 @@ class Shaping(Case):
             self.assertNotIn("emulated", self.cli(f"explain {kind}.ringside").stdout)
 
     def test_the_model_of_a_few_steps_is_the_closed_form(self):
-        links = self.json(f"{RUN} --set steps=3")["shaped_links"]
+        links = self.measured(f"{RUN} --set steps=3")["shaped_links"]
         bits = 32 * (197 * 64 + 65 * 10)
         self.assertAlmostEqual(links["model_epoch_s"], 50 * (0.02 + 6 * (1e-4 + bits / 4 / 1e8)), delta=1e-3)
 
@@ -121,8 +153,9 @@ class Shaping(Case):
         rates = []
         for node in nodes:
             self.assertEqual(len((node / "net/route").read_text().splitlines()), 2, "a heading and the switch")
+            user = "" if os.readlink(node / "ns/user") == os.readlink("/proc/self/ns/user") else "-U"
             queue = subprocess.check_output(
-                f"nsenter -t {node.name} -U -n --preserve-credentials {TC} -json qdisc show dev eth0".split())
+                f"nsenter -t {node.name} {user} -n --preserve-credentials {TC} -json qdisc show dev eth0".split())
             rates.append(8 * json.loads(queue)[0]["options"]["rate"])
         run.communicate('{"do":"stop"}\n')
         slowdown = self.json("inspect r.ringside")["shaped_links"]["slowdown"]
@@ -147,12 +180,48 @@ class Shaping(Case):
             self.assert_nothing_is_left()
         self.assertEqual(Path("/proc/self/mounts").read_text().count("nsfs"), mounts)
 
+    def test_root_needs_no_user_namespace(self):
+        self.cli(f"{RUN} --set steps=1", 0, ["unshare", "-Ur", "sh", "-c", NO_USER_NAMESPACES + ' && exec "$@"', "sh"])
+
+    def test_a_straggler_computes_only_when_its_gradient_has_left(self):
+        """A link cannot be faster than its rate, so this bound holds on any computer."""
+        slow = '[{"kind":"fixed","worker":1,"factor":4}]'
+        links = self.measured(f"{RUN} --architecture p2p --set workers=6 --set steps=5 --set stragglers={slow}")
+        sending = 8 * (5 * 53032 - 1600) / 1e8
+        self.assertGreater(links["shaped_links"]["epoch_s"], 5000 / 150 * (0.08 + sending))
+
+    def test_a_stall_is_no_error_of_the_model(self):
+        for seconds, everyone, reasons in ((0.5, False, "late_wake_ups|slow_computation"), (2.5, True, "suspended")):
+            with self.subTest(seconds):
+                run = self.start_training(f"--set steps=60 --record {seconds}.ringside")
+                time.sleep(1)
+                stalled = [int(one.name) for one in self.processes() if everyone or one.name != str(run.pid)]
+                for signal_number in (signal.SIGSTOP, signal.SIGCONT):
+                    for pid in stalled if everyone else stalled[:1]:
+                        os.kill(pid, signal_number)
+                    time.sleep(seconds if signal_number == signal.SIGSTOP else 0)
+                run.stdout.read()
+                links = self.json(f"inspect {seconds}.ringside")["shaped_links"]
+                self.assertRegex(links["disturbance"], reasons)
+                self.assertIsNone(links["epoch_s"])
+                self.assertIn("does not test the model, because", self.cli(f"inspect {seconds}.ringside").stdout)
+                self.assertIn("disturbed", self.cli(f"explain {seconds}.ringside", 1).stderr)
+
+    def test_a_worker_that_hangs_ends_the_run(self):
+        run = self.start_training("--set steps=60 --record r.ringside")
+        os.kill(next(int(one.name) for one in self.processes() if one.name != str(run.pid)), signal.SIGSTOP)
+        run.stdout.read()
+        self.assertEqual(run.wait(), 1)
+        self.assertEqual(self.json("inspect r.ringside")["shaped_links"]["disturbance"], "hang")
+        self.assert_nothing_is_left()
+
     def test_a_system_without_shaping_is_named(self):
         for setup, cause in {
-            "echo 0 >/proc/sys/user/max_user_namespaces": "forbids.*namespaces.*`measured`",
+            f"{NO_USER_NAMESPACES} && set -- setpriv --bounding-set=-sys_admin \"$@\"": "forbids.*\\nsudo sysctl",
             "echo 2 >/proc/sys/user/max_net_namespaces": "forbids.*namespaces",
             f"touch empty && mount --bind empty {TC}": "program tc.*iproute2",
             f"mount --bind /bin/false {TC}": "could not set up.*tc",
+            f"mount --bind /bin/true {TC}": r"link ran at \d\d+ times its intended rate",
         }.items():
             with self.subTest(setup):  # each takes effect only in the test's own namespaces
                 self.assert_refused(RUN, cause, 1, ["unshare", "-Urm", "sh", "-c", setup + ' && exec "$@"', "sh"])

@@ -2,12 +2,18 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """sweep --shaped-links. No test asserts a measured time."""
 
+import contextlib
 import csv
+import os
+import signal
+import subprocess
+import time
 import unittest
+from pathlib import Path
 
-from test_shaped_links import CAN_SHAPE, Case
+from test_shaped_links import CAN_SHAPE, CLI, Case
 
-SWEEP = "sweep first-run --shaped-links --set steps=3 --set workers=2 --out s"
+SWEEP = "sweep first-run --shaped-links --set steps=6 --set workers=2 --out s"
 
 
 class Refusals(Case):
@@ -45,6 +51,25 @@ class Sweeps(Case):
                                 "shaping_slowdown": "slowdown", "host_busy": "host_busy"}.items():
                 self.assertAlmostEqual(float(row[column]), links[key], places=6)
             self.assertAlmostEqual(float(row["samples_per_s"]) * links["epoch_s"], 5000, places=2)
+
+    def test_a_disturbed_run_is_repeated_once_then_left_out_until_resumed(self) -> None:
+        with subprocess.Popen([CLI, *f"{SWEEP} --vary batch=25".split()], stdout=subprocess.PIPE,
+                              stderr=subprocess.PIPE, start_new_session=True, **self.options) as sweep:
+            while sweep.poll() is None:
+                with contextlib.suppress(OSError):
+                    for pid in Path(f"/proc/{sweep.pid}/task/{sweep.pid}/children").read_text().split()[:1]:
+                        if "node" in Path(f"/proc/{pid}/comm").read_text():
+                            os.kill(int(pid), signal.SIGSTOP)
+                            time.sleep(0.1)
+                            os.kill(int(pid), signal.SIGCONT)
+                time.sleep(0.02)
+            printed, notes = sweep.communicate()
+        self.assertEqual(notes.count("repeating this run once"), 1)
+        self.assertIn("left out: a run with training.batch=25, because", printed)
+        self.assertNotIn("%", printed)
+        self.assertNotEqual(self.rows()[0]["disturbance"], "")
+        self.cli("sweep --resume --out s")
+        self.assertEqual([row["disturbance"] for row in self.rows()], [""])
 
     def test_too_few_steps_claim_no_error(self) -> None:
         printed = self.cli(f"{SWEEP} --vary steps=1").stdout

@@ -1,18 +1,24 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Real runs drawn against the model in the main window.
 #include "engine/scenario/schema/scenario_json.h"
-#include "engine/shaping/shaped_network.h"
+#include "engine/shaping/link_check.h"
 #include "tests/support/paths.h"
 #include "tests/system/command_line.h"
 #include "views/charts/chart_column.h"
 #include "views/charts/live_epoch.h"
+#include "views/export/export_dialog.h"
 #include "views/figure/chart_panel.h"
+#include "views/library/library_panel.h"
+#include "views/widgets/enlarge_area.h"
+#include "views/window/exports.h"
 #include "views/window/main_window.h"
+#include "views/window/setup_edits.h"
 #include "views/window/status_strip.h"
 
 #include <QAction>
 #include <QApplication>
 #include <QFileInfo>
+#include <QListView>
 #include <QPushButton>
 #include <QScopeGuard>
 #include <QTest>
@@ -42,6 +48,10 @@ class LiveModel : public QObject {
             if (series.name == name)
                 return series.points;
         return {};
+    }
+    qsizetype measuredPoints() const {
+        return points("Ring, measured").size() + points("Peer to peer, measured").size()
+            + points("1 server(s), measured").size();
     }
     bool awaitPoints(const QString& name, qsizetype count) const {
         return QTest::qWaitFor([&] { return points(name).size() == count; }, timeoutMs);
@@ -122,14 +132,82 @@ private slots:
         QVERIFY(click("Stop ("));
         QVERIFY2(headline().contains("Stopped early"), qPrintable(headline()));
         QVERIFY(points("Ring, emulated").isEmpty());
-        const QPointF measured = points("Ring, measured").front();
-        QVERIFY(click("Measure")); // it starts afresh, and resuming the run stops it
-        QVERIFY(awaitPoints("Ring, measured", 0));
-        QVERIFY(awaitPoints("Ring, measured", 1));
-        QCOMPARE(points("Ring, measured").front().x(), measured.x());
+        QVERIFY(click("Measure")); // resuming the run stops it
+        QVERIFY(awaitPoints("Peer to peer, measured", 1));
         m_window->bench().player->setPlaying(true);
         QCOMPARE(m_window->findChild<QAction*>("measure")->iconText(), "Measure");
-        QVERIFY(!headline().contains("Stopped early"));
+        EnlargeArea::around(m_window->findChild<ChartColumn*>())->restore();
+        QTRY_VERIFY(!headline().contains("Stopped early"));
+    }
+
+    void aMeasurementIsKeptWhole_data() {
+        QTest::addColumn<QString>("action");
+        for (const char* action : {"export", "measure and stop", "undo", "restart"})
+            QTest::newRow(action) << action;
+    }
+    void aMeasurementIsKeptWhole() {
+        QFETCH(const QString, action);
+        if (whyShapingIsUnavailable())
+            QSKIP("needs tc and user namespaces");
+        Session& session = open();
+        session.setPace(0.03);
+        session.start();
+        QVERIFY(awaitPoints("Ring, this run", 1));
+        QVERIFY(click("Measure"));
+        QVERIFY(QTest::qWaitFor([&] { return measuredPoints() > 0; }, timeoutMs));
+        if (action == "export")
+            m_window->part<Exports>().open(ExportKind::Data);
+        QVERIFY(QTest::qWaitFor([&] { return measuredPoints() >= 4; }, timeoutMs));
+        QVERIFY(click("Stop ("));
+        const auto verdict = [this] {
+            return QRegularExpression("Model error: [^.]*").match(headline()).captured();
+        };
+        const QString first = verdict();
+        QVERIFY2(!first.isEmpty(), qPrintable(headline()));
+        QTest::qWait(500); // the chart follows
+        const qsizetype count = measuredPoints();
+        if (action == "export") {
+            const QString path = m_cli->path("points.csv");
+            QTest::qWait(1500); // and so does the dialog
+            m_window->findChild<ExportDialog*>()->form()->write(path);
+            QFile table(path);
+            QTRY_VERIFY_WITH_TIMEOUT(table.size() > 0, timeoutMs);
+            QVERIFY(table.open(QIODevice::ReadOnly));
+            QCOMPARE(table.readAll().count("measured"), count);
+            return;
+        }
+        if (action == "measure and stop") {
+            QVERIFY(click("Measure"));
+            QVERIFY(
+                QTest::qWaitFor([this] { return headline().contains("Measuring"); }, timeoutMs));
+            QVERIFY(click("Stop (0 of"));
+        } else if (action == "undo") {
+            session.stop();
+            QVERIFY(awaitIdle());
+            m_window->bench().player->setPlaying(false);
+            SetupEdits& setup = m_window->bench().setup;
+            setup.edit(withSetting(setup.scenario(), "cluster.bandwidth_bits_per_s=5e7"));
+            QTRY_COMPARE(verdict(), QString());
+            setup.undoStack().undo();
+        } else {
+            m_window.reset();
+            m_scenario.cluster.bandwidthBitsPerS = 5e7;
+            open();
+            auto& library = *m_window->findChild<LibraryPanel*>();
+            library.refresh();
+            auto* list = library.findChild<QListView*>();
+            const auto series = [list] {
+                return list->model()->match(list->model()->index(0, 0), Qt::AccessibleTextRole,
+                    " to ", 1, Qt::MatchContains);
+            };
+            QTRY_VERIFY_WITH_TIMEOUT(!series().isEmpty(), timeoutMs);
+            list->setCurrentIndex(series().first());
+            emit list->activated(series().first());
+        }
+        QTRY_COMPARE_WITH_TIMEOUT(verdict(), first, 20000);
+        QTest::qWait(500);
+        QCOMPARE(measuredPoints(), count);
+        QCOMPARE(m_window->session().scenario().cluster.workers, 4);
     }
 
     void measureSaysWhatItDoesNotCover() {
@@ -150,7 +228,8 @@ private slots:
         m_scenario.cluster.bandwidthBitsPerS = 5e7;
         open();
         QVERIFY(click("Measure"));
-        QTRY_VERIFY_WITH_TIMEOUT(m_window->bench().notice->text().contains("Measure"), timeoutMs);
+        QTRY_VERIFY_WITH_TIMEOUT(
+            m_window->bench().notice->text().contains("shaped link"), timeoutMs);
         QVERIFY(click("Show recorded points"));
         QVERIFY(awaitPoints("Ring, recorded", 4));
         QVERIFY(points("Ring, measured").isEmpty());

@@ -165,8 +165,11 @@ void ChartColumn::arrange() {
     while (QLayoutItem* item = m_column->takeAt(0))
         delete item;
     for (const ChartKind kind : kinds) {
-        if (!panel(kind))
+        if (!panel(kind)) {
             m_panels[kind] = makePanel(kind);
+            connect(panel(kind)->findChild<EnlargeButton*>(), &EnlargeButton::toggled, this,
+                &ChartColumn::shownChartChanged);
+        }
         m_due.insert(kind);
         disconnect(panel(kind), &ChartPanel::closeWanted, this, nullptr);
         if (!isStandard(kind))
@@ -184,6 +187,7 @@ void ChartColumn::arrange() {
     fitHeights();
     requestPairCurves();
     wanted({});
+    emit shownChartChanged();
 }
 
 void ChartColumn::showTabs() {

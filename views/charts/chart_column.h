@@ -66,6 +66,8 @@ public:
 
 signals:
     void openChartsChanged();
+    /// Another tab was chosen, or a chart was enlarged or restored.
+    void shownChartChanged();
     /// Charts may have new data. Not emitted when the animation only moves to another step.
     void dataChanged();
     /// Somebody wants this chart as a file.

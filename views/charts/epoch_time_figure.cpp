@@ -4,10 +4,13 @@
 #include "engine/prediction/calculation.h"
 #include "engine/scenario/architectures.h"
 #include "engine/scenario/cluster/random_timing.h"
+#include "engine/scenario/cluster/stragglers.h"
+#include "engine/scenario/cluster/topology.h"
 #include "engine/scenario/sample_count.h"
 #include "engine/scenario/workload.h"
 #include "engine/setup/result_names.h"
 #include "engine/words/catalog_words.h"
+#include "engine/words/disturbance_words.h"
 #include "engine/words/number_text.h"
 #include "engine/words/verdict_words.h"
 #include "views/charts/live_epoch.h"
@@ -373,12 +376,20 @@ ModelTestPoint shapedTestPoint(
     ModelTestPoint point{.curve = name,
         .workers = scenario.cluster.workers,
         .whyFaster = QString::fromStdString(realLinkRemark(scenario, engineLanguage()))};
+    constexpr double notableLatency = 20e-6;
+    if (topologyOf(scenario.architecture.kind) == Topology::Ring
+        && scenario.cluster.latencyS > notableLatency)
+        point.whyFaster
+            = EpochTimeFigureText::tr("The prediction includes latency, which these links lack.");
     for (const Measurement* run : runs) {
         const ShapedMeasurement shaped = run->shaped.value_or(ShapedMeasurement());
         point.measuredSeconds += run->epochSeconds / double(runs.size());
         point.modelSeconds += shaped.modelEpochSeconds / double(runs.size());
         point.slowdown = std::max(point.slowdown, shaped.slowdown);
-        point.wasHostBusy |= shaped.wasHostBusy;
+        if (!shaped.awaitedSends && scenario.architecture.kind == ArchitectureKind::P2p
+            && withoutStragglers(scenario) != scenario)
+            point.whyLeftOut = EpochTimeFigureText::tr(
+                "an earlier release did not wait for a straggler's sends");
     }
     return point;
 }
@@ -431,6 +442,10 @@ std::vector<ModelTestPoint> modelTestPoints(
             if (const auto runs = measurements.runs(scenario, PointSource::ShapedLinks);
                 !runs.empty())
                 points.push_back(shapedTestPoint(curve.name, scenario, runs));
+            else if (const Disturbance why = measurements.disturbanceAt(scenario);
+                     why != Disturbance::None)
+                points.push_back(
+                    {.curve = curve.name, .workers = workers, .whyLeftOut = disturbanceText(why)});
         if (kindOfProcesses(curve.setup) != RunKind::Measured)
             continue;
         for (const ModelPoint& model : modelPoints(curve, measurements))
@@ -449,13 +464,9 @@ Figure curvesFigure(const Scenario& displayed, const EpochCurves& curves,
             && std::ranges::none_of(drawn, &DrawnCurve::isChosen);
     Figure figure
         = drawnCurvesFigure(displayed, drawn, curves.maxWorkers, measurements, equation, results);
-    const std::vector<ModelTestPoint> tested = modelTestPoints(curves, measurements);
-    QStringList remarks{modelErrorText(tested)};
-    if (wasMeasuredWhileBusy(tested))
-        remarks << EpochTimeFigureText::tr("the computer was busy");
-    remarks.removeAll(QString());
-    if (!remarks.isEmpty())
-        figure.legend.push_back({figure.note = capital(remarks.join(QStringLiteral("; ")))});
+    if (const QString error = modelErrorText(modelTestPoints(curves, measurements));
+        !error.isEmpty())
+        figure.legend.push_back({figure.note = error});
     figure.labelsAtEnds = true;
     figure.fixedStyles = curves.hasFixedStyles;
     return figure;

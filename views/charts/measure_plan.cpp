@@ -2,7 +2,7 @@
 #include "views/charts/measure_plan.h"
 
 #include "engine/scenario/sample_count.h"
-#include "engine/shaping/shaped_network.h"
+#include "engine/shaping/link_check.h"
 #include "engine/shaping/shaping_plan.h"
 #include "engine/words/number_text.h"
 #include "views/scenario/scenario_name.h"
@@ -81,21 +81,6 @@ MeasurePlan planForCounts(
     return plan;
 }
 
-QString unavailableReason(const ShapingUnavailable& error) {
-    using enum ShapingUnavailable::Cause;
-    const QString detail = QString::fromStdString(error.detail());
-    if (error.cause() == MissingTool)
-        return MeasurePlanText::tr("Measure needs the program %1, from the package iproute2.")
-            .arg(detail);
-    const QString cause = error.cause() == AppArmor
-        ? MeasurePlanText::tr("AppArmor restricts the user namespaces that Measure needs (%1).")
-        : error.cause() == Forbidden
-        ? MeasurePlanText::tr("This system forbids the namespaces that Measure needs (%1).")
-        : MeasurePlanText::tr("The kernel could not set up a link for Measure (%1).");
-    return cause.arg(detail) + u' '
-        + MeasurePlanText::tr("The manual's page “Measure on real links” has a remedy.");
-}
-
 } // namespace
 
 MeasurePlan measurePlan(const Scenario& setup, const EpochCurves& curves) {
@@ -112,6 +97,9 @@ MeasurePlan measurePlan(const Scenario& setup, const EpochCurves& curves) {
     }
     if (plan.wallSeconds > maxMeasureSeconds)
         return {.omissions = limitReason(ShapingLimit::Duration)};
+    std::ranges::stable_partition(plan.runs, [&](const Scenario& run) {
+        return run.cluster.workers == own && run.architecture == setup.architecture;
+    });
     if (plan.runs.empty() && plan.omissions.isEmpty())
         plan.omissions = MeasurePlanText::tr("The chart has no curve to measure.");
     return plan;
@@ -120,7 +108,9 @@ MeasurePlan measurePlan(const Scenario& setup, const EpochCurves& curves) {
 MeasurePlan checkedOnThisSystem(MeasurePlan plan) {
     try {
         if (const auto error = plan.runs.empty() ? std::nullopt : whyShapingIsUnavailable())
-            return {.omissions = unavailableReason(*error), .isUnavailable = true};
+            return {.omissions = QString::fromUtf8(error->what()),
+                .isUnavailable = true,
+                .commands = QString::fromStdString(error->commands())};
     } catch (const Error& error) { // no descriptors or processes are left
         return {.omissions = QString::fromUtf8(error.what()), .isUnavailable = true};
     }

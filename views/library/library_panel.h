@@ -46,6 +46,8 @@ public slots:
 
 signals:
     void openRequested(const QString& path);
+    /// `series`: see seriesKey().
+    void measurementRequested(const ringside::Scenario& setup, const std::string& series);
     void scenarioRequested(const ringside::Scenario& scenario);
     void compareRequested(const QString& first, const QString& second);
 

@@ -15,7 +15,10 @@
 namespace ringside {
 
 void LibraryPanel::openSelected() {
-    if (const LibraryEntry* run = current(); run && !m_inTrash)
+    const RunSeries* series = m_inTrash ? nullptr : currentSeries();
+    if (const std::optional<Scenario> setup = series ? series->measuredSetup() : std::nullopt)
+        emit measurementRequested(*setup, series->summary.path);
+    else if (const LibraryEntry* run = current(); run && !m_inTrash)
         emit openRequested(QString::fromStdString(run->path));
 }
 

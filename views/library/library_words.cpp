@@ -163,7 +163,8 @@ QString entryText(const LibraryEntry& entry) {
 }
 
 QString seriesTitle(const RunSeries& series) {
-    return Library::tr("Scaling: %1 to %2 workers")
+    return (series.measuredSetup() ? Library::tr("Measurement: %1 to %2 workers")
+                                   : Library::tr("Scaling: %1 to %2 workers"))
         .arg(series.runs.front().workers)
         .arg(series.runs.back().workers);
 }

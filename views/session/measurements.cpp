@@ -35,6 +35,11 @@ bool haveSameRunAndSettings(const Measurement& a, const Measurement& b) {
         && a.seed == b.seed && a.setupKey == b.setupKey;
 }
 
+std::string seriesOfRun(const Measurement& run) {
+    return run.shaped && run.shaped->isRecorded ? Measurements::recordedSeries
+                                                : seriesKey(run.path);
+}
+
 std::string variantKey(const Scenario& scenario, const Measurement& run, AdaptationScope scope) {
     return setupKey(
         scalingVariant(scenario, run.architecture, run.workers, scope).value_or(scenario));
@@ -107,10 +112,6 @@ bool Measurements::take(const Measurement& measurement) {
     if (!measurement.startedAt.empty() && !m_known.insert(identityOf(measurement)).second)
         return false;
     (measurement.shaped ? m_shaped : m_all).push_back(measurement);
-    if (isModelTestRun(measurement.path)) {
-        std::string& begin = m_modelTests[measurement.setupKey][seriesKey(measurement.path)];
-        begin = begin.empty() ? measurement.startedAt : std::min(begin, measurement.startedAt);
-    }
     std::erase_if(m_phases,
         [&](const Measurement& phase) { return haveSameRunAndSettings(phase, measurement); });
     return true;
@@ -151,9 +152,9 @@ void Measurements::add(const std::vector<LibraryEntry>& runs) {
         tellChange();
 }
 
-void Measurements::beginModelTest(const Scenario& scenario) {
-    m_modelTests[keyOf(scenario)][{}] = utcNow();
-    emit changed();
+void Measurements::showSeries(const std::string& key) {
+    if (std::exchange(m_shownSeries, key) != key)
+        emit changed();
 }
 
 void Measurements::tellChange() {
@@ -241,30 +242,54 @@ static std::vector<const Measurement*> longestOfEachSeed(
     return kept;
 }
 
-std::vector<const Measurement*> Measurements::runs(
+std::vector<const Measurement*> Measurements::allRuns(
     const Scenario& scenario, PointSource source) const {
     const bool isShaped = source == PointSource::ShapedLinks;
-    const bool isMeasured = isShaped || kindOfProcesses(scenario) == RunKind::Measured;
     std::vector<const Measurement*> found;
     for (const auto* list : source == PointSource::Processes
             ? std::vector{&m_all, &m_phases}
             : std::vector{isShaped ? &m_shaped : &m_simulated})
         for (const Measurement& run : *list)
-            if (run.epochSeconds > 0 && run.architecture == scenario.architecture.kind
+            if (run.architecture == scenario.architecture.kind
                 && run.workers == scenario.cluster.workers)
                 found.push_back(&run);
     if (found.empty())
         return found;
     const std::string key = keyOf(scenario);
-    std::string since;
-    if (const auto tests = m_modelTests.find(key);
-        tests != m_modelTests.end() && isMeasured && !m_isSelection)
-        for (const auto& [series, begin] : tests->second)
-            since = std::max(since, begin);
+    const bool showsOne = isShaped && !m_shownSeries.empty()
+        && std::ranges::any_of(m_shaped, [&](const Measurement& run) {
+               return run.setupKey == key && seriesOfRun(run) == m_shownSeries;
+           });
     std::erase_if(found, [&](const Measurement* run) {
-        return run->setupKey != key || (run->startedAt < since && !run->machines);
+        return run->setupKey != key
+            || (showsOne ? seriesOfRun(*run) != m_shownSeries
+                         : seriesOfRun(*run) == recordedSeries);
     });
-    return isMeasured ? found : longestOfEachSeed(found);
+    return found;
+}
+
+std::vector<const Measurement*> Measurements::runs(
+    const Scenario& scenario, PointSource source) const {
+    std::vector<const Measurement*> found = allRuns(scenario, source);
+    std::erase_if(found, [](const Measurement* run) { return !(run->epochSeconds > 0); });
+    if (source != PointSource::ShapedLinks && kindOfProcesses(scenario) != RunKind::Measured)
+        return longestOfEachSeed(found);
+    // A point of a test of the model replaces the earlier ones, but only once it exists.
+    std::string since;
+    for (const Measurement* run : found)
+        if (isModelTestRun(run->path) && !m_isSelection)
+            since = std::max(since, run->startedAt);
+    std::erase_if(
+        found, [&](const Measurement* run) { return run->startedAt < since && !run->machines; });
+    return found;
+}
+
+Disturbance Measurements::disturbanceAt(const Scenario& scenario) const {
+    const std::vector<const Measurement*> found = allRuns(scenario, PointSource::ShapedLinks);
+    return found.empty() ? Disturbance::None
+                         : std::ranges::max(found, {}, &Measurement::startedAt)
+                               ->shaped.value_or(ShapedMeasurement())
+                               .disturbance;
 }
 
 std::optional<MeasuredPoint> Measurements::point(

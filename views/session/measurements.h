@@ -58,9 +58,13 @@ public:
     const std::vector<Measurement>& all() const { return m_all; }
     const std::vector<Measurement>& phases() const { return m_phases; }
 
-    /// A test of the performance model begins. Earlier measured runs of this setup no longer count
-    /// in runs() and point(), because they may have been disturbed.
-    void beginModelTest(const Scenario&);
+    /// A point on shaped links normally comes from the newest measurement that has it. This shows
+    /// the points of one measurement instead, as far as they are of its setup: a seriesKey(), or
+    /// recordedSeries. Empty for the normal rule.
+    void showSeries(const std::string& key);
+    static constexpr const char* recordedSeries = "recorded";
+    /// Why the newest run on shaped links at this point has no time.
+    Disturbance disturbanceAt(const Scenario&) const;
 
     /// Marks these runs as chosen by the user, as for an export, rather than taken from the
     /// library.
@@ -117,6 +121,8 @@ private:
     std::string keyOf(const Scenario&) const;
     /// Whether `run` is `scenario` with another architecture or worker count.
     bool belongsTo(const Scenario& scenario, const Measurement& run) const;
+    /// Also those without a time.
+    std::vector<const Measurement*> allRuns(const Scenario&, PointSource) const;
     const Measurement* calibrationRun(const Scenario& scenario) const;
 
     /// Where the latest displayed run without emulation took place.
@@ -130,8 +136,7 @@ private:
     std::vector<Measurement> m_phases;
     std::vector<Measurement> m_phasesInProgress; ///< of the session's run
     std::unordered_set<std::string> m_known; ///< what tells runs apart
-    /// When each test of the model began, by setupKey() and then by its series.
-    std::map<std::string, std::map<std::string, std::string>> m_modelTests;
+    std::string m_shownSeries;
     bool m_isSelection = false;
     mutable AdaptationScope m_scope = AdaptationScope::Comparison; ///< of m_keyed
     mutable std::size_t m_keyedRuns = 0; ///< the number of runs when m_scope was chosen

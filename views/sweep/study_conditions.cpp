@@ -8,6 +8,7 @@
 #include "engine/scenario/workload.h"
 #include "engine/setup/result_names.h"
 #include "engine/words/catalog_words.h"
+#include "engine/words/disturbance_words.h"
 #include "engine/words/fault_text.h"
 #include "engine/words/number_text.h"
 #include "views/sweep/sweep_words.h"
@@ -93,8 +94,12 @@ QStringList shapingNotes(const SweepResults& results) {
     };
     add(StudyConditionsText::tr("Not measurable on shaped links: %1."), limited);
     add(StudyConditionsText::tr("Measured while the computer was busy: %1."), busy);
-    add(StudyConditionsText::tr("Too short or disturbed, so the times include start-up: %1."),
+    add(StudyConditionsText::tr("Too short or paused, so the times include start-up: %1."),
         unsteady);
+    for (const auto& [reason, points] : disturbedPoints(results.plan, results.rows))
+        notes << StudyConditionsText::tr("A run is left out, because %1: %2.")
+                     .arg(disturbanceText(reason),
+                         pointsPhrase(results.plan, GridPoints(points.begin(), points.end())));
     return notes;
 }
 

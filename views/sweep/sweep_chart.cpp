@@ -266,7 +266,13 @@ private:
         const auto place
             = std::ranges::lower_bound(dots.points, left, {}, &QPointF::x) - dots.points.begin();
         dots.points.insert(place, QPointF(left, factor * y->second.mean));
-        dots.halfIntervals.insert(place, factor * drawnHalfWidth(y->second));
+        // Runs on shaped links differ by the computer's noise, of which three give no interval.
+        const auto [low, high] = mean.rangeOf(m_result);
+        dots.halfIntervals.insert(place,
+            factor
+                * (m_results.plan.shapesLinks && high >= low
+                        ? std::max(high - y->second.mean, y->second.mean - low)
+                        : drawnHalfWidth(y->second)));
         dots.notes.insert(place, noteOf(m_results.plan, mean, m_result, m_against));
         if (!m_scale) {
             dots.halfWidths.insert(place, across * drawnHalfWidth(x->second));

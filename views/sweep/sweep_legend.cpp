@@ -147,6 +147,15 @@ void explainSeeds(Figure& figure, const SweepResults& results) {
     if (results.means.empty())
         return;
     const QString runs = runsText(results);
+    if (results.plan.shapesLinks && hasWhiskers(figure)) {
+        figure.legend.push_back(
+            {.word = SweepLegendText::tr("range, n = %1").arg(runs), .whisker = true});
+        figure.legend.push_back(
+            {SweepLegendText::tr("Values are means of %1 runs. Whiskers reach the run farthest "
+                                 "from the mean, on both sides.")
+                    .arg(runs)});
+        return;
+    }
     if (hasWhiskers(figure))
         figure.legend.push_back(
             {.word = SweepLegendText::tr("95 % CI, n = %1").arg(runs), .whisker = true});

@@ -212,7 +212,8 @@ void Exports::followDisplay() {
     const bool otherAnswer
         = !m_bench.session.isGrowing() && std::exchange(m_answer, answer) != answer;
     // A chart that changed with every step of a run could not be edited.
-    const bool otherData = m_hasNewData && m_tab == Tab::Run && !m_bench.session.isGrowing();
+    const bool otherData = m_hasNewData && m_tab == Tab::Run
+        && (!m_bench.session.isGrowing() || m_bench.session.paused());
     if (!otherRuns && !otherFiles && !otherData && !otherAnswer)
         return;
     using enum ExportKind;

@@ -186,6 +186,7 @@ void MainWindow::makeParts() {
     connect(python, &PythonRuns::opened, opener, &FileOpener::imported);
     connect(forks, &Forks::compareWanted, compare, &CompareTab::compare);
     connect(whatIf, &WhatIfTab::runKept, runs, &KeptRuns::refresh);
+    connect(m_library, &LibraryPanel::measurementRequested, scaling, &ScalingRuns::showMeasurement);
     connect(scaling, &ScalingRuns::runKept, runs, &KeptRuns::refresh);
     connect(scaling, &ScalingRuns::progressed, status, &StatusStrip::setProgress);
     connect(scaling, &ScalingRuns::progressed, controls,

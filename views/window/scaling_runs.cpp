@@ -5,8 +5,8 @@
 #include "engine/answer/short_simulation.h"
 #include "engine/library/run_series.h"
 #include "engine/prediction/calibration_cache.h"
-#include "engine/results/host.h"
 #include "engine/scenario/cluster/random_timing.h"
+#include "engine/scenario/equivalence.h"
 #include "engine/scenario/sample_count.h"
 #include "engine/scenario/schema/scenario_json.h"
 #include "engine/words/catalog_words.h"
@@ -23,6 +23,8 @@
 #include "views/window/auto_calibration.h"
 
 #include <QActionGroup>
+#include <QClipboard>
+#include <QGuiApplication>
 #include <QMainWindow>
 #include <QMenu>
 #include <QPushButton>
@@ -36,6 +38,10 @@ constexpr int scalingEpochs = 3;
 Scenario exampleNamed(std::string_view name) {
     return scenarioFromJson(
         std::ranges::find(builtInScenarios(), name, &BuiltInScenario::name)->text);
+}
+
+bool wasDisturbed(const RunSetRow& row) {
+    return row.run && row.run->result.run.disturbance != Disturbance::None;
 }
 
 } // namespace
@@ -74,12 +80,19 @@ ScalingRuns::ScalingRuns(Workbench& bench, ChartColumn* charts, AutoCalibration*
     connect(&bench.setup, &SetupEdits::changed, this, &ScalingRuns::stopDisturbedMeasurement);
     connect(&bench.session, &Session::scenarioChanged, this, &ScalingRuns::showState);
     connect(bench.player, &LensPlayer::playingChanged, this, [this] {
-        if (!m_bench.player->isPlaying() || !m_shapesLinks)
-            return;
-        stop(); // the run and its animation would share the cores
-        emit modelTested({});
+        if (m_bench.player->isPlaying() && m_shapesLinks)
+            stop(); // the run and its animation would share the cores
+        refreshVerdict();
     });
-    connect(&bench.session, &Session::runReplaced, this, [this] { emit modelTested({}); });
+    m_verdictTimer.setSingleShot(true);
+    m_verdictTimer.callOnTimeout(this, &ScalingRuns::refreshVerdict);
+    const auto refreshSoon = [this] { m_verdictTimer.start(); };
+    connect(&bench.session, &Session::runReplaced, this, [this] {
+        emit modelTested({});
+        m_verdictTimer.start();
+    });
+    connect(&bench.measurements, &Measurements::changed, this, refreshSoon);
+    connect(charts, &ChartColumn::shownChartChanged, this, refreshSoon);
     connect(&m_queue, &RunQueue::changed, this, &ScalingRuns::showState);
     connect(&m_queue, &RunQueue::rowEnded, this, &ScalingRuns::onRunEnded);
     connect(&m_queue, &RunQueue::runSaved, this, &ScalingRuns::runKept);
@@ -114,17 +127,19 @@ QMenu* ScalingRuns::makeRangeMenu() {
 }
 
 void ScalingRuns::stop() {
-    const bool wasMeasuring = m_shapesLinks && m_queue.running();
+    const bool wasMeasuring = m_shapesLinks && !m_queue.rows().empty();
     ++m_series;
     m_isPlanning = false;
     m_queue.clear();
     if (wasMeasuring)
-        showModelTest(tr("Stopped early."), {});
+        m_verdictStart = tr("Stopped early.");
+    refreshVerdict();
 }
 
 void ScalingRuns::beginSeries(int maxWorkers) {
     emit modelTested({});
     m_load = {};
+    m_verdictStart = m_verdictEnd = m_omissions = QString();
     m_startedFrom = m_bench.setup.scenario();
     m_curves
         = curvesOfRequests({m_charts->choice().requests.curves}, m_bench.measurements, maxWorkers);
@@ -160,10 +175,10 @@ void ScalingRuns::measure(const MeasurePlan& plan) {
         m_bench.player->setPlaying(false);
     m_omissions = plan.omissions;
     std::vector<RunSetRow> rows;
-    for (const Scenario& run : plan.runs) {
-        m_bench.measurements.beginModelTest(run);
+    rows.reserve(plan.runs.size());
+    for (const Scenario& run : plan.runs)
         rows.push_back({.scenario = run, .shapesLinks = true});
-    }
+    m_bench.measurements.showSeries({});
     enlargeChart();
     emit modelTested(
         {.lead = tr("Measuring on real links, for about %1").arg(roughText(plan.wallSeconds)),
@@ -187,31 +202,43 @@ void ScalingRuns::refuse(const MeasurePlan& plan) {
         message.otherAction = tr("Open the example “measured”");
         message.otherRun = load("measured");
     }
+    if (!plan.commands.isEmpty()) {
+        message.otherAction = tr("Copy the commands");
+        message.otherRun = [text = plan.commands] { QGuiApplication::clipboard()->setText(text); };
+    }
     m_bench.say(message);
 }
 
 void ScalingRuns::showRecordedPoints() {
     const RecordedPoints& recorded = recordedPoints();
-    m_bench.session.stop();
-    m_bench.setup.loadExample(recorded.example);
-    for (const RecordedPoints::Point& point : recorded.points)
-        m_bench.measurements.beginModelTest(point.scenario);
     for (const RecordedPoints::Point& point : recorded.points)
         m_bench.measurements.add({.setupKey = setupKey(point.scenario),
             .architecture = point.scenario.architecture.kind,
             .workers = point.scenario.cluster.workers,
             .seed = point.scenario.seed,
-            .startedAt = utcNow(),
+            .startedAt = Measurements::recordedSeries, // the same each time, so it counts once
             .epochSeconds = point.measuredSeconds,
-            .shaped = ShapedMeasurement{point.modelSeconds, point.slowdown, false, true}});
-    m_startedFrom = m_bench.setup.scenario();
-    m_curves = curvesOfRequests(
-        CurveSelection().curvesFor(m_bench.setup.current(), m_bench.measurements),
-        m_bench.measurements);
-    m_omissions.clear();
+            .shaped = ShapedMeasurement{.modelEpochSeconds = point.modelSeconds,
+                .slowdown = point.slowdown,
+                .isRecorded = true}});
+    showMeasurement(recorded.example, Measurements::recordedSeries);
+    m_verdictStart = recorded.originText();
+    m_verdictEnd = tr("Command: %1").arg(QString::fromStdString(recorded.command));
+    refreshVerdict();
+}
+
+void ScalingRuns::showMeasurement(const Scenario& setup, const std::string& series) {
+    stop();
+    m_bench.session.stop();
+    if (series == Measurements::recordedSeries)
+        m_bench.setup.loadExample(setup);
+    else if (!haveSameSettings(setup, m_bench.setup.scenario()))
+        m_bench.setup.replace(setup, tr("setup of a measurement"));
+    m_bench.measurements.showSeries(series);
+    beginSeries(maxMeasuredWorkers);
+    m_shapesLinks = true;
     enlargeChart();
-    showModelTest(
-        recorded.originText(), tr("Command: %1").arg(QString::fromStdString(recorded.command)));
+    refreshVerdict();
 }
 
 void ScalingRuns::enlargeChart() {
@@ -221,20 +248,34 @@ void ScalingRuns::enlargeChart() {
         chart.findChild<EnlargeButton*>()->click();
 }
 
-/// The headline for the points on shaped links, with these sentences around its own.
-void ScalingRuns::showModelTest(const QString& before, const QString& after) {
-    const std::vector<ModelTestPoint> points = modelTestPoints(m_curves, m_bench.measurements);
+/// The verdict follows from the stored points. It takes the headline while their chart is enlarged,
+/// and for the setup that was measured last also while the chart is open and nothing plays.
+void ScalingRuns::refreshVerdict() {
+    if (isActive() || (!m_shapesLinks && !hasStatedTimes(m_bench.setup.scenario())))
+        return;
+    const Scenario& setup = m_bench.setup.scenario();
+    const ChartPanel* chart = m_charts->panel(ChartKind::EpochTime);
+    const bool isLatest = m_shapesLinks && haveSameSettings(setup, m_startedFrom);
+    if (!chart || chart->isHidden() || !hasStatedTimes(setup)
+        || !(chart->isEnlarged() || (isLatest && !m_bench.player->isPlaying())))
+        return emit modelTested({});
+    const std::vector<ModelTestPoint> points = modelTestPoints(
+        curvesOfRequests({m_charts->choice().requests.curves}, m_bench.measurements),
+        m_bench.measurements);
     if (points.empty())
         return emit modelTested({});
     SetupAnswer answer = modelTestAnswer(points);
-    const QString summary = answer.cause.chopped(answer.details.size());
-    if (hasRandomTiming(m_startedFrom))
-        answer.details += u' '
-            + tr("Times are random, so errors refer to a simulation of the same steps, not to the "
-                 "lines.");
-    answer.details = QString(answer.details + u' ' + after).trimmed();
-    answer.cause
-        = QStringList{before, summary, m_omissions, answer.details}.join(u' ').simplified();
+    QStringList summary{answer.cause.chopped(answer.details.size())}, details{answer.details};
+    if (hasRandomTiming(setup))
+        details << tr(
+            "Times are random, so errors refer to a simulation of the same steps, not to the "
+            "lines.");
+    if (isLatest) {
+        summary = QStringList{m_verdictStart, summary.first(), m_omissions};
+        details << m_verdictEnd;
+    }
+    answer.details = details.join(u' ').simplified();
+    answer.cause = (summary << answer.details).join(u' ').simplified();
     emit modelTested(answer);
 }
 
@@ -272,31 +313,39 @@ void ScalingRuns::toggleScaling() {
     m_queue.add(rows);
 }
 
+bool ScalingRuns::repeatsDisturbed(const RunSetRow& row) {
+    if (!wasDisturbed(row)
+        || std::ranges::count(m_queue.rows(), row.scenario, &RunSetRow::scenario) > 1)
+        return false;
+    m_queue.add({{.scenario = row.scenario, .shapesLinks = true}});
+    return true;
+}
+
 void ScalingRuns::onRunEnded(const RunSetRow& row) {
-    if (row.state == RunState::Done && row.measurement)
+    if (row.measurement && (row.state == RunState::Done || wasDisturbed(row)))
         m_bench.measurements.add(*row.measurement);
-    if (row.state == RunState::Failed) {
+    if (row.state == RunState::Failed && !wasDisturbed(row)) {
         m_bench.say({tr("The run with %1 failed: %2")
                          .arg(workersText(row.scenario.cluster.workers), row.error),
             true});
-        if (m_shapesLinks)
-            showModelTest(tr("Stopped early."), {});
-    } else if (m_queue.running()) {
-        return;
-    } else {
-        announceEnd();
+        return stop();
     }
+    if (repeatsDisturbed(row) || m_queue.running())
+        return;
+    announceEnd();
     m_queue.clear();
+    refreshVerdict();
 }
 
 /// Another run would share the cores, and other settings would hide the points.
 void ScalingRuns::stopDisturbedMeasurement() {
     if (m_bench.session.state() != SessionState::Starting
         && m_bench.setup.scenario() == m_startedFrom)
-        return;
+        return m_verdictTimer.start();
     if (isActive() && (m_shapesLinks || !m_startedFrom.cluster.emulate))
         stop();
     emit modelTested({});
+    m_verdictTimer.start();
 }
 
 QString ScalingRuns::measuringConditions() const {
@@ -308,10 +357,8 @@ QString ScalingRuns::measuringConditions() const {
 }
 
 void ScalingRuns::announceEnd() {
-    if (m_shapesLinks)
-        showModelTest({}, {});
-    else if (const QString error = modelErrorText(modelTestPoints(m_curves, m_bench.measurements));
-             !error.isEmpty() && kindOfProcesses(m_startedFrom) == RunKind::Measured)
+    if (const QString error = modelErrorText(modelTestPoints(m_curves, m_bench.measurements));
+        !m_shapesLinks && !error.isEmpty() && kindOfProcesses(m_startedFrom) == RunKind::Measured)
         emit modelTested({.lead = error, .cause = measuringConditions()});
     m_bench.say({tr("%n run(s) finished.", nullptr, int(m_queue.rows().size())), false,
         tr("Save 85 mm PDF …"), [this] { savePdf(); }, tr("Export …"),

@@ -7,6 +7,8 @@
 #include "views/runs/run_queue.h"
 #include "views/window/workbench.h"
 
+#include <QTimer>
+
 class QAction;
 class QMenu;
 class QPushButton;
@@ -26,6 +28,9 @@ public:
 
     /// The points of finished runs stay.
     void stop();
+    /// Loads its setup, and shows its chart and its verdict. `series`: see
+    /// Measurements::showSeries().
+    void showMeasurement(const Scenario& setup, const std::string& series);
 
 signals:
     /// For the status bar; empty when the runs have ended.
@@ -49,7 +54,9 @@ private:
     void refuse(const MeasurePlan&);
     void showRecordedPoints();
     void enlargeChart();
-    void showModelTest(const QString& before, const QString& after);
+    void refreshVerdict();
+    /// Whether the run was disturbed, and is measured once more.
+    bool repeatsDisturbed(const RunSetRow&);
     void announceEnd();
     QString measuringConditions() const;
     void stopDisturbedMeasurement();
@@ -73,6 +80,8 @@ private:
     bool m_isPlanning = false;
     bool m_shapesLinks = false; ///< the latest series is that of Measure
     QString m_omissions; ///< see MeasurePlan
+    QString m_verdictStart, m_verdictEnd; ///< sentences around the verdict of the latest series
+    QTimer m_verdictTimer; ///< collects the changes that may affect the verdict
 };
 
 } // namespace ringside

@@ -11,7 +11,7 @@ add_executable(engine-texts EXCLUDE_FROM_ALL ${PROJECT_SOURCE_DIR}/translations/
 target_link_libraries(engine-texts PRIVATE engine-catalog engine-import engine-results engine-scenario engine-sweep
   engine-table)
 set(engine_texts ${CMAKE_CURRENT_BINARY_DIR}/engine_texts.cpp)
-set(translated engine/answer engine/setup engine/words views app/ringside)
+set(translated engine/answer engine/setup engine/shaping engine/words views app/ringside)
 list(TRANSFORM translated PREPEND ${PROJECT_SOURCE_DIR}/)
 add_custom_target(update-translations
   COMMAND engine-texts ${PROJECT_SOURCE_DIR} > ${engine_texts}

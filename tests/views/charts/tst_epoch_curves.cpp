@@ -198,8 +198,6 @@ private slots:
         QCOMPARE(measurements.point(scenario).value_or(MeasuredPoint()).mean, 1);
         add("03", "ring.ringside", 3); // an ordinary series is a repeat
         QCOMPARE(measurements.point(scenario).value_or(MeasuredPoint()).mean, 2);
-        measurements.beginModelTest(scenario);
-        QVERIFY(!measurements.point(scenario));
     }
 
     void aPointNeedsItsCurve() {

@@ -1,18 +1,26 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // What Measure runs, and what it concludes from its points.
 #include "engine/answer/recorded_points.h"
+#include "engine/scenario/earlier_rules.h"
 #include "engine/scenario/sample_count.h"
+#include "engine/scenario/schema/recorded_scenario.h"
 #include "engine/scenario/schema/scenario_json.h"
 #include "engine/shaping/shaping_plan.h"
+#include "engine/shaping/shaping_unavailable.h"
 #include "engine/shaping/step_rate.h"
 #include "views/charts/curve_selection.h"
 #include "views/charts/measure_plan.h"
 #include "views/charts/run_figures.h"
 #include "views/session/measurements.h"
 
+#include <QProcess>
+#include <QRegularExpression>
 #include <QTest>
 
+#include <nlohmann/json.hpp>
+
 #include <cmath>
+#include <ranges>
 #include <set>
 
 using namespace ringside;
@@ -46,8 +54,10 @@ private slots:
         const ScenarioRequest request = requestOf({"cluster.workers=5"});
         const MeasurePlan plan = planOf(request);
         QCOMPARE(plan.omissions, QString());
-        QVERIFY(std::ranges::is_sorted(
-            plan.runs, {}, [](const Scenario& run) { return run.cluster.workers; }));
+        QCOMPARE(plan.runs.front().cluster.workers, 5);
+        QCOMPARE(plan.runs.front().architecture.kind, ArchitectureKind::Ring);
+        QVERIFY(std::ranges::is_sorted(plan.runs | std::views::drop(1), {},
+            [](const Scenario& run) { return run.cluster.workers; }));
         const EpochCurves curves = curvesOf(request);
         QVERIFY(curves.lines.size() >= 3);
         for (const EpochCurves::Line& line : curves.lines) {
@@ -97,15 +107,14 @@ private slots:
         QVERIFY(answer.cause.startsWith("Worst: Server with 4 workers took 10 % less time."));
         QVERIFY(answer.cause.contains("2 of 2 pairs"));
         points[2].measuredSeconds = 1.01;
-        points[3].wasHostBusy = true; // a single disturbed point is normal
         answer = modelTestAnswer(points);
         QVERIFY(answer.lead.endsWith("order failed"));
         QVERIFY(answer.cause.contains("Server beat Ring"));
         QVERIFY(answer.cause.contains("1 of 2 pairs"));
-        points[0].wasHostBusy = true;
+        points[2].whyLeftOut = "it hung";
         answer = modelTestAnswer(points);
-        QVERIFY(answer.lead.endsWith("on a busy computer"));
-        QVERIFY(answer.cause.startsWith("The computer was busy"));
+        QCOMPARE(answer.lead, "Model error: median 2 %, worst 4 %");
+        QVERIFY(answer.cause.startsWith("Left out, because it hung: Server with 4 workers."));
         points.resize(2);
         QCOMPARE(modelTestAnswer(points).lead, "Too few points to test the model");
     }
@@ -115,7 +124,7 @@ private slots:
         const Scenario scenario = request.adapted().scenario;
         Measurements measurements;
         Measurement shaped = runOf(scenario, 1.5);
-        shaped.shaped = ShapedMeasurement{.modelEpochSeconds = 1.35, .wasHostBusy = true};
+        shaped.shaped = ShapedMeasurement{.modelEpochSeconds = 1.35};
         measurements.add(shaped);
         measurements.add(runOf(scenario, 1.35));
         const Figure figure = curvesFigure(scenario, curvesOf(request), measurements, false);
@@ -127,10 +136,105 @@ private slots:
         QCOMPARE(measured->points, QList{QPointF(4, 1.5)});
         QCOMPARE(emulated->points, QList{QPointF(4, 1.35)});
         QVERIFY(measured->filling != emulated->filling);
-        QCOMPARE(figure.note, "The computer was busy");
-        measurements.beginModelTest(scenario);
-        QVERIFY(!measurements.point(scenario, PointSource::ShapedLinks));
-        QVERIFY(measurements.point(scenario));
+    }
+
+    void aPointIsReplacedOnlyByOneThatExists() {
+        const ScenarioRequest request = requestOf({});
+        const Scenario four = request.adapted().scenario,
+                       two = request.withWorkers(2).adapted().scenario,
+                       six = request.withWorkers(6).adapted().scenario;
+        Measurements measurements;
+        const auto series
+            = [](const std::string& day) { return "/runs/series-202001" + day + "-000000000_"; };
+        const auto add = [&](const std::string& day, const Scenario& scenario, double seconds) {
+            Measurement run = runOf(scenario, seconds);
+            run.startedAt = "2020-01-" + day;
+            run.path = series(day) + "model-test_run.ringside";
+            run.shaped = {.modelEpochSeconds = 1,
+                .disturbance = seconds > 0 ? Disturbance::None : Disturbance::LateWakeUps};
+            measurements.add(run);
+        };
+        const auto shown = [&](const Scenario& scenario) {
+            return measurements.point(scenario, PointSource::ShapedLinks)
+                .value_or(MeasuredPoint())
+                .mean;
+        };
+        add("01", four, 1);
+        add("01", two, 2);
+        add("02", four, 3);
+        add("02", two, 0);
+        add("02", six, 0);
+        QCOMPARE((std::array{shown(four), shown(two), shown(six)}), (std::array{3.0, 2.0, 0.0}));
+        QCOMPARE(curvesFigure(four, curvesOf(request), measurements, false).note,
+            "Left out, because its processes woke up late: Ring with 6 workers.");
+        measurements.showSeries(series("01"));
+        QCOMPARE(shown(four), 1);
+    }
+
+    void eachSystemGetsItsRemedy() {
+        using enum ShapingUnavailable::Cause;
+        const auto commands = [](auto cause, const char* detail, const ShapingSystem& system) {
+            return QString::fromStdString(ShapingUnavailable(cause, detail, system).commands());
+        };
+        const auto text = [](auto cause, const ShapingSystem& system) {
+            return QString::fromUtf8(ShapingUnavailable(cause, "x", system).what());
+        };
+        QCOMPARE(
+            commands(MissingTool, "tc", {"NAME=Fedora\nID=fedora"}), "sudo dnf install iproute-tc");
+        QCOMPARE(commands(MissingTool, "ip", {"ID=rocky\nID_LIKE=\"rhel centos fedora\""}),
+            "sudo dnf install iproute");
+        QCOMPARE(commands(MissingTool, "tc", {"ID=linuxmint\nID_LIKE=ubuntu"}),
+            "sudo apt install iproute2");
+        QCOMPARE(commands(MissingTool, "tc", {"ID=arch"}), "sudo pacman -S iproute2");
+        QCOMPARE(commands(MissingTool, "tc", {"NAME=debian\nID=other"}), "");
+        QCOMPARE(commands(Kernel, "", {}), "sudo modprobe -a veth bridge sch_tbf");
+        QVERIFY(text(Kernel, {.kernelRelease = "5.15.90.1-microsoft-standard-WSL2"})
+                    .contains("wsl --update"));
+        QVERIFY(text(Kernel, {.hasKernelModules = false}).contains("Restart"));
+        QVERIFY(text(Refused, {.restrictsUserNamespaces = true, .isContainer = true})
+                    .contains("seccomp"));
+
+        // A stand-in for sudo shows what a shell makes of the commands.
+        QProcess shell;
+        const ShapingSystem ubuntu{
+            .restrictsUserNamespaces = true, .programFolder = "/home/o'neil/my $apps [1]"};
+        shell.start("sh",
+            {"-c",
+                "sudo() { echo \"$*\"; [ $1 != tee ] || cat; }\n" + commands(Refused, "", ubuntu)});
+        QVERIFY(shell.waitForFinished());
+        QCOMPARE(
+            QString(shell.readAll()).replace(QRegularExpression("ringside-[0-9a-f]{8}"), "NAME"),
+            "tee /etc/apparmor.d/NAME\nabi <abi/4.0>,\nprofile NAME \"/home/o'neil/my $apps "
+            "\\[1\\]/ringside{,-cli}\" "
+            "flags=(unconfined) { userns, }\napparmor_parser -r /etc/apparmor.d/NAME\n");
+    }
+
+    void oneBucketHidesNothing_data() {
+        QTest::addColumn<QString>("kind");
+        for (const char* kind : {"p2p", "p2p-sharded", "ring"})
+            QTest::newRow(kind) << kind;
+    }
+    void oneBucketHidesNothing() {
+        QFETCH(const QString, kind);
+        const Scenario blocking = requestOf(
+            {"architecture.kind=" + kind.toStdString(), "cluster.workers=8", "training.steps=8",
+                R"(cluster.stragglers=[{"kind":"fixed","worker":3,"factor":4}])"})
+                                      .scenario();
+        const Scenario overlapped = withSettings(
+            blocking, {"architecture.overlap=within_step", "architecture.buckets=1"});
+        const auto seconds = [](const Scenario& scenario) {
+            return simulatedSteps(scenario, assumedSampleCount(scenario)).epochSeconds;
+        };
+        QVERIFY(std::abs(seconds(overlapped) / seconds(blocking) - 1) < 1e-3);
+        for (const char* buckets : {"architecture.buckets=1", "architecture.buckets=2"}) {
+            const Scenario equal = withSettings(overlapped, {"cluster.stragglers=[]", buckets});
+            QVERIFY(!dependsOnAwaitedSends(equal));
+            QCOMPARE(seconds(withSetting(equal, "unawaited_sends=true")), seconds(equal));
+        }
+        nlohmann::ordered_json stored = scenarioToJson(overlapped);
+        stored.erase("unawaited_sends");
+        if (kind == "p2p") // 25 steps of the straggler's 80 ms
+            QVERIFY(std::abs(seconds(scenarioOfRecord(stored.dump())) / 2 - 1) < 0.01);
     }
 
     /// Otherwise they must be recorded again; see tests/bench/shaped_links.py.

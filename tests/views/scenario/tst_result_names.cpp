@@ -50,8 +50,8 @@ std::vector<Scenario> namingStarts() {
     starts.push_back(chosenInBar(ArchitectureKind::Pipeline, {"recompute=full"}));
     starts.push_back(
         withSetting(*std::ranges::find(starts, "llama-3-8b", &Scenario::name), "recompute=full"));
-    for (const char* settings : {"optimizer=adam", "overlap=within_step", "compression=top_k",
-             "data.source=csv data.path=a.csv",
+    for (const char* settings : {"optimizer=adam", "overlap=within_step cluster.jitter_s=0.001",
+             "compression=top_k", "data.source=csv data.path=a.csv",
              R"(cluster.compute={"kind":"lognormal","mean_s":0.02,"cv":1,"clip":[0.005,1]})",
              R"(cluster.compute={"kind":"per_worker","seconds":[1,2,3,4]})",
              R"(cluster.compute={"kind":"table","seconds":[[1],[2],[3],[4]]})"}) {
