@@ -60,7 +60,8 @@ def rate(cli):
             cwd=folder, stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True) as training:
         next(line for line in training.stdout if '"running"' in line)
         print('{"do":"pause"}', file=training.stdin, flush=True)
-        first, second = (f"nsenter -t {pid} {'-U' if os.geteuid() else ''} -n --preserve-credentials iperf3".split() for pid in
+        namespaces = "-U -n" if os.geteuid() else "-n"
+        first, second = (f"nsenter -t {pid} {namespaces} --preserve-credentials iperf3".split() for pid in
                          Path(f"/proc/{training.pid}/task/{training.pid}/children").read_text().split())
         rates = []
         for direction in ([], ["--reverse"]):

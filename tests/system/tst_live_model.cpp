@@ -188,6 +188,7 @@ private slots:
             SetupEdits& setup = m_window->bench().setup;
             setup.edit(withSetting(setup.scenario(), "cluster.bandwidth_bits_per_s=5e7"));
             QTRY_COMPARE(verdict(), QString());
+            QTest::qWait(300); // the other setup is shown meanwhile
             setup.undoStack().undo();
         } else {
             m_window.reset();
