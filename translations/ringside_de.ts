@@ -4065,6 +4065,10 @@
         <source>On real links, a server&apos;s small replies finish in turn, so early workers start sooner than predicted.</source>
         <translation>Auf echten Verbindungen kommen kleine Antworten des Servers nacheinander an, sodass frühe Worker eher beginnen als vorhergesagt.</translation>
     </message>
+    <message>
+        <source>its process is stopped</source>
+        <translation>Der Prozess ist angehalten</translation>
+    </message>
 </context>
 <context>
     <name>EpochTimeFigure</name>
@@ -4197,6 +4201,10 @@
     <message>
         <source>an earlier release did not wait for a straggler&apos;s sends</source>
         <translation>eine frühere Version nicht auf das Senden eines Nachzüglers wartete</translation>
+    </message>
+    <message>
+        <source>this run is left out, because %1</source>
+        <translation>dieser Lauf fehlt, weil %1</translation>
     </message>
 </context>
 <context>
@@ -4710,6 +4718,10 @@
     <message>
         <source>times are means over all phases, and a run with more workers may end before a planned change</source>
         <translation>die Zeiten sind Mittel über alle Phasen, und ein Lauf mit mehr Workern kann vor einer geplanten Änderung enden</translation>
+    </message>
+    <message>
+        <source>disturbed (%1)</source>
+        <translation>gestört (weil %1)</translation>
     </message>
 </context>
 <context>
@@ -7073,16 +7085,20 @@
         <translation>der Lauf angehalten wurde</translation>
     </message>
     <message>
-        <source>its processes woke up late</source>
-        <translation>die Prozesse zu spät aufwachten</translation>
-    </message>
-    <message>
         <source>gradients took longer than stated</source>
         <translation>Gradienten länger dauerten als angegeben</translation>
     </message>
     <message>
         <source>a node did not respond for %1 s</source>
         <translation>ein Knoten %1 s lang nicht antwortete</translation>
+    </message>
+    <message>
+        <source>The first run&apos;s time is unreliable, because %1.</source>
+        <translation>Die Zeit des ersten Laufs ist unzuverlässig, weil %1.</translation>
+    </message>
+    <message>
+        <source>processes woke up late</source>
+        <translation>Prozesse zu spät aufwachten</translation>
     </message>
 </context>
 <context>

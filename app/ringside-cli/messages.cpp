@@ -4,6 +4,7 @@
 #include "engine/base/error.h"
 #include "engine/base/shown_text.h"
 #include "engine/node/node.h"
+#include "engine/shaping/shaping_unavailable.h"
 
 #include <algorithm>
 #include <iostream>
@@ -31,6 +32,9 @@ int sayException() {
     } catch (const FileError& error) {
         say(sentence(error.what()));
         return exitCode::fileTrouble;
+    } catch (const ShapingUnavailable& error) {
+        say(error.what()); // it may end with a command to copy
+        return exitCode::failed;
     } catch (const RunStopped&) {
         say("Interrupted.");
         return exitCode::interrupted;

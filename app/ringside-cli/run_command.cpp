@@ -31,7 +31,10 @@ void announceShaping(const Scenario& scenario) {
         throw ScenarioError("", shapingLimitText(plan));
     if (plan.wallSeconds > 30)
         say("note: this run takes about " + timeText(std::round(plan.wallSeconds))
-            + " on shaped links. A few steps are enough to measure it: --set steps=20.");
+            + " on shaped links."
+            + (!scenario.training.steps || *scenario.training.steps > 20
+                    ? " A few steps are enough to measure it: --set steps=20."
+                    : ""));
 }
 
 int run(const RunArguments& arguments) {

@@ -162,6 +162,15 @@ QString periodNote(const ComparedRun& run, bool isFirst = false) {
         .arg(durationText(phase->begin.seconds()));
 }
 
+/// Empty unless the baseline was disturbed; shapedRunNote() covers the other run.
+QString disturbedBaselineNote(const RunRow& first) {
+    if (first.disturbance == Disturbance::None)
+        return {};
+    return QCoreApplication::translate(
+        "ModelTest", "The first run's time is unreliable, because %1.")
+        .arg(disturbanceText(first.disturbance));
+}
+
 bool hasFailed(const ComparedRun& run) {
     return run.result.end.outcome == Outcome::Failed && run.result.end.cluster > Time{}
     && runMetrics(run.result).steps > 0;
@@ -208,7 +217,8 @@ SetupAnswer runAnswer(
         answer.details.clear();
     }
     if (first)
-        answer.cause = QStringList{periodNote(run), periodNote(*first, true), answer.cause}
+        answer.cause = QStringList{disturbedBaselineNote(first->result.run), periodNote(run),
+            periodNote(*first, true), answer.cause}
                            .join(u' ')
                            .simplified();
     return answer;

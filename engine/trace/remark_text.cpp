@@ -28,6 +28,7 @@ std::string planText(const Remark& plan, int workers, const TextLanguage& langua
 std::string doingText(const std::string& state, const TextLanguage& language) {
     return state == "R" ? language.phrase("its process is running or waiting for a CPU")
         : state == "D"  ? language.phrase("its process is waiting for disk I/O")
+        : state == "T"  ? language.phrase("its process is stopped")
         : state.empty() ? language.phrase("its process state cannot be read")
                         : language.phrase("its process is sleeping");
 }

@@ -12,7 +12,7 @@ QString disturbanceText(Disturbance disturbance) {
     case Disturbance::Suspended:
         return QCoreApplication::translate("ModelTest", "the run was suspended");
     case Disturbance::LateWakeUps:
-        return QCoreApplication::translate("ModelTest", "its processes woke up late");
+        return QCoreApplication::translate("ModelTest", "processes woke up late");
     case Disturbance::SlowComputation:
         return QCoreApplication::translate("ModelTest", "gradients took longer than stated");
     case Disturbance::Hang:
@@ -25,10 +25,9 @@ QString disturbanceText(Disturbance disturbance) {
 }
 
 QString disturbanceText(std::string_view id) {
-    const auto* found = std::ranges::find(disturbanceIds, id);
-    return found == disturbanceIds.end()
-        ? QString()
-        : disturbanceText(static_cast<Disturbance>(found - disturbanceIds.begin()));
+    const auto index = std::ranges::find(disturbanceIds, id) - disturbanceIds.begin();
+    return index == std::ssize(disturbanceIds) ? QString()
+                                               : disturbanceText(static_cast<Disturbance>(index));
 }
 
 } // namespace ringside

@@ -7,7 +7,7 @@
 
 namespace ringside {
 
-/// "the processes woke up late"; empty for none.
+/// "processes woke up late"; empty for none.
 QString disturbanceText(Disturbance);
 /// The same for an id of a table's cell.
 QString disturbanceText(std::string_view id);

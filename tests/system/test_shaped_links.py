@@ -206,6 +206,11 @@ class Shaping(Case):
                 self.assertIsNone(links["epoch_s"])
                 self.assertIn("does not test the model, because", self.cli(f"inspect {seconds}.ringside").stdout)
                 self.assertIn("disturbed", self.cli(f"explain {seconds}.ringside", 1).stderr)
+                figure = self.cli(f"export {seconds}.ringside --what chart:waiting --to {seconds}.png")
+                self.assertIn("disturbed (", figure.stdout + figure.stderr)
+        figure = self.cli("export 2.5.ringside --what chart:epoch-time --to epoch.png")
+        self.assertIn("left out, because the run was suspended", figure.stdout + figure.stderr)
+        self.assertIn("The first run's time is unreliable", self.cli("compare 2.5.ringside 0.5.ringside").stdout)
 
     def test_a_worker_that_hangs_ends_the_run(self):
         run = self.start_training("--set steps=60 --record r.ringside")

@@ -53,6 +53,21 @@ class LiveModel : public QObject {
         return points("Ring, measured").size() + points("Peer to peer, measured").size()
             + points("1 server(s), measured").size();
     }
+    void restartAndOpenMeasurement() {
+        m_window.reset();
+        m_scenario.cluster.bandwidthBitsPerS = 5e7;
+        open();
+        auto& library = *m_window->findChild<LibraryPanel*>();
+        library.refresh();
+        auto* list = library.findChild<QListView*>();
+        const auto series = [list] {
+            return list->model()->match(
+                list->model()->index(0, 0), Qt::AccessibleTextRole, " to ", 1, Qt::MatchContains);
+        };
+        QTRY_VERIFY_WITH_TIMEOUT(!series().isEmpty(), timeoutMs);
+        list->setCurrentIndex(series().first());
+        emit list->activated(series().first());
+    }
     bool awaitPoints(const QString& name, qsizetype count) const {
         return QTest::qWaitFor([&] { return points(name).size() == count; }, timeoutMs);
     }
@@ -191,19 +206,7 @@ private slots:
             QTest::qWait(300); // the other setup is shown meanwhile
             setup.undoStack().undo();
         } else {
-            m_window.reset();
-            m_scenario.cluster.bandwidthBitsPerS = 5e7;
-            open();
-            auto& library = *m_window->findChild<LibraryPanel*>();
-            library.refresh();
-            auto* list = library.findChild<QListView*>();
-            const auto series = [list] {
-                return list->model()->match(list->model()->index(0, 0), Qt::AccessibleTextRole,
-                    " to ", 1, Qt::MatchContains);
-            };
-            QTRY_VERIFY_WITH_TIMEOUT(!series().isEmpty(), timeoutMs);
-            list->setCurrentIndex(series().first());
-            emit list->activated(series().first());
+            restartAndOpenMeasurement();
         }
         QTRY_COMPARE_WITH_TIMEOUT(verdict(), first, 20000);
         QTest::qWait(500);

@@ -426,10 +426,19 @@ Figure epochTimeFigure(const Scenario& scenario, const Measurements& measurement
     for (DrawnCurve& one : drawn)
         one.isChosen = one.curve.kind == scenario.architecture.kind;
     std::vector<CurveResult> results;
-    if (const std::optional<double> seconds = phase ? phase->epochSeconds() : std::nullopt)
+    const QString whyLeftOut = phase && phase->store.run()
+        ? disturbanceText(phase->store.run()->disturbance)
+        : QString();
+    if (const std::optional<double> seconds = phase ? phase->epochSeconds() : std::nullopt;
+        seconds && whyLeftOut.isEmpty())
         results.push_back(
             {.settings = phase->store.scenario(), .seconds = *seconds, .isDisplayed = true});
-    return drawnCurvesFigure(scenario, drawn, curves.maxWorkers, measurements, equation, results);
+    Figure figure
+        = drawnCurvesFigure(scenario, drawn, curves.maxWorkers, measurements, equation, results);
+    if (!whyLeftOut.isEmpty())
+        figure.legend.push_back(
+            {EpochTimeFigureText::tr("this run is left out, because %1").arg(whyLeftOut)});
+    return figure;
 }
 
 std::vector<ModelTestPoint> modelTestPoints(

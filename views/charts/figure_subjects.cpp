@@ -11,6 +11,7 @@
 #include "engine/setup/result_names.h"
 #include "engine/setup/setting_text.h"
 #include "engine/words/catalog_words.h"
+#include "engine/words/disturbance_words.h"
 #include "views/charts/settings_caption.h"
 #include "views/charts/step_figures.h"
 #include "views/portable/moment/run_store.h"
@@ -29,10 +30,17 @@ struct FigureSubjectsText {
 };
 
 /// What kind of run it is, and whether it is whole.
+static QStringList disturbanceStamps(const RunStore& store) {
+    if (!store.run() || store.run()->disturbance == Disturbance::None)
+        return {};
+    return {
+        FigureSubjectsText::tr("disturbed (%1)").arg(disturbanceText(store.run()->disturbance))};
+}
+
 QStringList trustStamps(const RunStore& store) {
     if (!store.run())
         return {};
-    QStringList stamps{runKindText(store.run()->kind)};
+    QStringList stamps = QStringList{runKindText(store.run()->kind)} + disturbanceStamps(store);
     if (!store.end())
         stamps << FigureSubjectsText::tr("unfinished");
     return stamps;
@@ -92,7 +100,7 @@ ShownResult subjectOf(const RunStore& store, std::size_t index, const QString& l
         subject.remarks << disruptionText(fault, true, phase.scenario.cluster.workers);
     if (memoryExcess(phase.scenario))
         subject.remarks << doesNotFitText();
-    subject.remarks << trustStamps(store).mid(0, 1);
+    subject.remarks << trustStamps(store).mid(0, 1) << disturbanceStamps(store);
     const Step steps = store.rounds().empty() ? 0 : store.rounds().back().step + 1;
     subject.ending = endingText(store.end(), steps,
         store.run() && supports(phase.scenario, Capability::Epochs)

@@ -156,18 +156,23 @@ void LibraryCard::paintSeriesThumbnail(
     painter.setPen(QPen(m_theme.grid, 1));
     painter.setBrush(m_theme.window);
     painter.drawRoundedRect(box, 4, 4);
+    // A run on shaped links counts as in its chart, where a disturbed one has no time.
+    const auto secondsOf = [](const LibraryEntry& run) {
+        return run.measurement && run.measurement->shaped ? run.measurement->epochSeconds
+                                                          : run.epochSeconds;
+    };
     double longest = 0;
     for (const LibraryEntry& run : series.runs)
-        longest = std::fmax(longest, run.epochSeconds);
+        longest = std::fmax(longest, secondsOf(run));
     const QRectF plot = box.adjusted(7, 7, -7, -7);
     const int fewest = series.runs.front().workers;
     const int span = std::max(1, series.runs.back().workers - fewest);
     std::map<ArchitectureKind, QPolygonF> curves;
     for (const LibraryEntry& run : series.runs)
-        if (run.epochSeconds > 0)
+        if (secondsOf(run) > 0)
             curves[run.architecture]
                 << QPointF(plot.left() + plot.width() * (run.workers - fewest) / span,
-                       plot.bottom() - plot.height() * run.epochSeconds / longest);
+                       plot.bottom() - plot.height() * secondsOf(run) / longest);
     for (const auto& [kind, curve] : curves) {
         const QColor line = m_theme.legible(m_theme.hue(kind), 3);
         painter.setPen(QPen(line, 1.5));

@@ -118,6 +118,11 @@ QString missingRunsNote(const SweepResults& results) {
     std::size_t finished = 0;
     for (const SweepMean& mean : results.means)
         finished += mean.repeats.size();
+    const std::vector<std::string> columns = sweepColumns(results.plan);
+    const auto disturbance
+        = std::size_t(std::ranges::find(columns, disturbanceColumn) - columns.begin());
+    for (const auto& [number, row] : results.rows) // these have a note of their own
+        finished += disturbance < row.size() && !row[disturbance].empty() ? 1 : 0;
     return finished >= results.runs ? QString()
                                     : StudyConditionsText::tr("Only %1 of %2 runs have finished.")
                                           .arg(finished)

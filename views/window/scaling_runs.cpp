@@ -93,6 +93,12 @@ ScalingRuns::ScalingRuns(Workbench& bench, ChartColumn* charts, AutoCalibration*
     });
     connect(&bench.measurements, &Measurements::changed, this, refreshSoon);
     connect(charts, &ChartColumn::shownChartChanged, this, refreshSoon);
+    // The chart follows an edit only when the run has applied it.
+    connect(&bench.results, &RunResults::changed, this, [this, shown = CurveRequests()]() mutable {
+        if (const CurveRequests now = m_bench.results.curveRequests();
+            std::exchange(shown, now) != now)
+            m_verdictTimer.start();
+    });
     connect(&m_queue, &RunQueue::changed, this, &ScalingRuns::showState);
     connect(&m_queue, &RunQueue::rowEnded, this, &ScalingRuns::onRunEnded);
     connect(&m_queue, &RunQueue::runSaved, this, &ScalingRuns::runKept);
@@ -360,9 +366,10 @@ void ScalingRuns::announceEnd() {
     if (const QString error = modelErrorText(modelTestPoints(m_curves, m_bench.measurements));
         !m_shapesLinks && !error.isEmpty() && kindOfProcesses(m_startedFrom) == RunKind::Measured)
         emit modelTested({.lead = error, .cause = measuringConditions()});
-    m_bench.say({tr("%n run(s) finished.", nullptr, int(m_queue.rows().size())), false,
-        tr("Save 85 mm PDF …"), [this] { savePdf(); }, tr("Export …"),
-        [this] { m_charts->exportCurrent(); }, {}, m_measure->objectName()});
+    const auto finished = std::ranges::count_if(m_queue.rows(), std::not_fn(wasDisturbed));
+    m_bench.say({tr("%n run(s) finished.", nullptr, int(finished)), false, tr("Save 85 mm PDF …"),
+        [this] { savePdf(); }, tr("Export …"), [this] { m_charts->exportCurrent(); }, {},
+        m_measure->objectName()});
 }
 
 void ScalingRuns::showState() {

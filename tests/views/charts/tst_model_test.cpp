@@ -166,7 +166,7 @@ private slots:
         add("02", six, 0);
         QCOMPARE((std::array{shown(four), shown(two), shown(six)}), (std::array{3.0, 2.0, 0.0}));
         QCOMPARE(curvesFigure(four, curvesOf(request), measurements, false).note,
-            "Left out, because its processes woke up late: Ring with 6 workers.");
+            "Left out, because processes woke up late: Ring with 6 workers.");
         measurements.showSeries(series("01"));
         QCOMPARE(shown(four), 1);
     }

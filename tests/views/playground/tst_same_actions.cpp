@@ -102,12 +102,12 @@ class SameActionsTest : public QObject {
         return text;
     }
 
+    static inline const std::map<std::string, Slider> sliders{{"workers", Slider::Workers},
+        {"bandwidth", Slider::Bandwidth}, {"latency", Slider::Latency}, {"batch", Slider::Batch}};
+
 private slots:
     void randomActionsGiveOnePair() {
         const std::vector<PlaygroundQuestion> questions = playgroundQuestions();
-        const std::map<std::string, Slider> sliders{{"workers", Slider::Workers},
-            {"bandwidth", Slider::Bandwidth}, {"latency", Slider::Latency},
-            {"batch", Slider::Batch}};
         int compared = 0, answers = 0;
         for (std::size_t start = 0; start < questions.size(); ++start) {
             if (questions[start].question.result == WhatIfResult::Memory)
