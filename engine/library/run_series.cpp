@@ -65,7 +65,9 @@ const LibraryEntry& RunSeries::mainRun() const {
 }
 
 std::optional<Scenario> RunSeries::measuredSetup() const {
-    const LibraryEntry& first = *std::ranges::min_element(runs, {}, &LibraryEntry::startedMs);
+    // The setup itself runs first. Several runs can start within one second.
+    const LibraryEntry& first = *std::ranges::min_element(
+        runs, {}, [](const LibraryEntry& run) { return std::pair(run.startedMs, run.modifiedMs); });
     const auto isShaped
         = [](const LibraryEntry& run) { return run.measurement && run.measurement->shaped; };
     if (!isModelTestRun(first.path) || std::ranges::none_of(runs, isShaped))
