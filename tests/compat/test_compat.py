@@ -18,6 +18,7 @@ RELEASES = Path(__file__).resolve().parent / "releases"
 INTERFACES = {path.parent.name: json.loads(path.read_text()) for path in RELEASES.glob("*/interface.json")}
 V1, V2, V3 = "3fda99e", "0eae6ae4", "8e6d637e"  # by run file version
 V3_OPTIONAL_TABLES, WITH_SCRIPTS, WITH_PAGE = "fe3c38d6", "649fa7d1", "f786032a"
+WITH_RETIRED_RULES = "61f22154"
 # These have every kind of stored file between them.
 SAMPLED = by_tier([V1, WITH_SCRIPTS], list(INTERFACES), list(INTERFACES))
 # The commands that must accept a stored file, by its suffix. The file is their last argument.
@@ -221,6 +222,42 @@ class CompatibilityTest(unittest.TestCase):
     def test_exported_page_gives_its_scenario(self) -> None:
         scenario = json.loads(cli("scenario", "show", self.unpack(WITH_PAGE, "documents") / "page.html"))
         self.assertEqual((scenario["cluster"]["workers"], scenario["training"]["steps"]), (3, 3))
+
+    def test_pairs_and_their_page_open(self) -> None:
+        old = self.unpack(WITH_RETIRED_RULES, "documents")
+        for name in ("pair", "pair-old-rule", "pair-unawaited"):
+            run = old / f"{name}.ringside"
+            result, [(baseline_s,)] = inspect(run), sql(run, "SELECT time_s FROM baseline")
+            self.assertEqual(result["answer"]["baseline"], "Ring", name)
+            self.assertAlmostEqual(result["answer"]["factor"], result["whole_epoch_s"] / baseline_s, msg=name)
+        self.assertEqual(json.loads(cli("scenario", "show", old / "page.html"))["architecture"]["kind"], "ps")
+
+    def test_sweeps_of_any_rules_export_their_cells(self) -> None:
+        old = self.unpack(WITH_RETIRED_RULES, "documents")
+        for name in ("plain", "adapt", "unawaited", "earlier-rules"):
+            sweep = old / f"sweep-{name}"
+            for row, old_row in zip(by_column(exported(sweep, "runs")), sweep_rows(sweep), strict=True):
+                self.assert_contains(row, old_row)
+
+    @unittest.skipIf(os.environ.get("RINGSIDE_WINDOW") == "0", "built without the GUI")
+    def test_sweeps_of_any_rules_are_charted_with_their_times(self) -> None:
+        old = self.unpack(WITH_RETIRED_RULES, "documents")
+        for name in ("plain", "adapt", "unawaited", "earlier-rules"):
+            sweep = old / f"sweep-{name}"
+            cells = {cell for line in exported(sweep, "chart:study") for cell in line}
+            for row in sweep_rows(sweep):
+                self.assertIn(row["whole_epoch_s"], cells, name)
+        for figure in (old / "figure.svg", old / "figure-unawaited.svg"):
+            cli("export", figure, "--to", self.work / "again.csv")
+            self.assertEqual(csv_lines(self.work / "again.csv")[1:], redrawn(figure.with_suffix(".csv")))
+
+    def test_correct_hand_ins_keep_all_points(self) -> None:
+        old = self.unpack(WITH_RETIRED_RULES, "documents")
+        grades = cli("lesson", "grade", *sorted(old.glob("*.answers")))
+        for row, old_row in zip(csv.DictReader(grades.splitlines()), by_column(csv_lines(old / "grades.csv")),
+                                strict=True):
+            self.assertEqual(old_row["points"], old_row["of"])
+            self.assert_contains(row, {column: cell for column, cell in old_row.items() if column != "file"})
 
     def test_assignment_folder_gives_a_solution_all_points(self) -> None:
         folder = self.unpack(WITH_SCRIPTS, "assignment") / "ring-allreduce"
