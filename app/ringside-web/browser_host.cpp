@@ -65,10 +65,6 @@ RecordedData dataToRecord(const Scenario&, bool) {
     return {}; // as for all built-in data
 }
 
-std::string pathOnDisk(const std::string& path) {
-    return path;
-}
-
 /// The page has already decoded all text.
 DecodedText decodeText(std::string bytes, std::string) {
     return {std::move(bytes), "UTF-8"};

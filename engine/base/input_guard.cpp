@@ -130,7 +130,7 @@ void protectInput(const std::string& path, InputKind kind) {
     if (!registry.enabled || path.empty())
         return;
     std::error_code ignored;
-    const auto absolute = std::filesystem::absolute(pathOnDisk(path), ignored);
+    const auto absolute = std::filesystem::absolute(path, ignored);
     if (!std::filesystem::is_regular_file(absolute, ignored))
         return;
     const std::lock_guard lock(registry.mutex);

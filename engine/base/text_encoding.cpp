@@ -8,11 +8,10 @@
 #include <cerrno>
 #include <cstdint>
 #include <cstdlib>
-#include <filesystem>
 #include <iconv.h>
 #include <memory>
+#include <uchardet.h>
 #include <utf8proc.h>
-#include <vector>
 
 namespace ringside {
 
@@ -27,23 +26,30 @@ bool isAsciiText(std::string_view text) {
     return bits < 0x80;
 }
 
-/// Length of the first character; negative if it is not valid UTF-8.
-std::ptrdiff_t utf8Length(std::string_view text) {
+/// The offset of the first byte that is not valid UTF-8, or npos.
+std::size_t findInvalidUtf8(std::string_view text) {
+    if (isAsciiText(text))
+        return text.npos;
+    const auto* bytes = reinterpret_cast<const utf8proc_uint8_t*>(text.data());
     utf8proc_int32_t point = 0;
-    return utf8proc_iterate(
-        reinterpret_cast<const utf8proc_uint8_t*>(text.data()), std::ssize(text), &point);
+    for (std::ptrdiff_t at = 0, length = 0; at < std::ssize(text); at += length)
+        if (length = utf8proc_iterate(bytes + at, std::ssize(text) - at, &point); length < 0)
+            return std::size_t(at);
+    return text.npos;
 }
 
-bool isValidUtf8(std::string_view text) {
-    if (isAsciiText(text))
-        return true;
-    while (!text.empty()) {
-        const auto length = isAsciiText(text.substr(0, 1)) ? 1 : utf8Length(text);
-        if (length < 0)
-            return false;
-        text.remove_prefix(std::size_t(length));
-    }
-    return true;
+/// A table has too few words for uchardet to tell the code pages of one script apart: it takes
+/// "Länge" for Mac Central European, and Russian capitals for KOI8-R. Only the script is used.
+bool isLatinScript(std::string_view bytes) {
+    constexpr std::string_view latin[]{"WINDOWS-1250", "WINDOWS-1252", "WINDOWS-1257",
+        "WINDOWS-1258", "ISO-8859-1", "ISO-8859-2", "ISO-8859-3", "ISO-8859-4", "ISO-8859-9",
+        "ISO-8859-10", "ISO-8859-13", "ISO-8859-15", "ISO-8859-16", "MAC-CENTRALEUROPE", "IBM852",
+        "IBM865", "VISCII"};
+    const auto release = [](uchardet_t handle) { uchardet_delete(handle); };
+    const std::unique_ptr<uchardet, decltype(release)> detector(uchardet_new());
+    uchardet_handle_data(detector.get(), bytes.data(), bytes.size());
+    uchardet_data_end(detector.get());
+    return std::ranges::count(latin, std::string_view(uchardet_get_charset(detector.get()))) > 0;
 }
 
 std::string detectEncoding(std::string_view bytes) {
@@ -54,18 +60,15 @@ std::string detectEncoding(std::string_view bytes) {
     for (const auto& [mark, name] : marks)
         if (bytes.starts_with(mark))
             return name;
-    // In UTF-16, every second byte of Latin text is zero.
-    const std::string_view start = bytes.substr(0, 1024);
-    std::array<std::size_t, 2> zeros{};
-    for (std::size_t i = 0; i < start.size(); ++i)
-        zeros[i % 2] += start[i] == 0;
-    for (const std::size_t parity : {0, 1})
-        if (4 * zeros[parity] > start.size() && zeros[parity] > 10 * zeros[1 - parity])
-            return parity == 0 ? "UTF-16BE" : "UTF-16LE";
-    return isValidUtf8(bytes) ? "UTF-8" : "Windows-1252";
+    constexpr std::size_t contextBytes = 1 << 10, sampleBytes = 1 << 18;
+    const std::size_t invalid = findInvalidUtf8(bytes);
+    return invalid != bytes.npos
+            && isLatinScript(bytes.substr(invalid - std::min(invalid, contextBytes), sampleBytes))
+        ? "Windows-1252"
+        : "UTF-8";
 }
 
-std::string convertToUtf8(std::string& bytes, const std::string& encoding) {
+DecodedText convertToUtf8(std::string& bytes, const std::string& encoding) {
     iconv_t opened = iconv_open("UTF-8", encoding.c_str());
     if (reinterpret_cast<std::intptr_t>(opened) == -1)
         throw FileError(
@@ -75,7 +78,8 @@ std::string convertToUtf8(std::string& bytes, const std::string& encoding) {
     const std::size_t unit = encoding.starts_with("UTF-32") ? 4
         : encoding.starts_with("UTF-16")                    ? 2
                                                             : 1;
-    std::string text;
+    DecodedText result{{}, encoding};
+    std::string& text = result.text;
     char* input = bytes.data();
     std::array<char, 16384> buffer{};
     for (std::size_t left = bytes.size(); left > 0;) {
@@ -86,12 +90,14 @@ std::string convertToUtf8(std::string& bytes, const std::string& encoding) {
             && errno != E2BIG;
         text.append(buffer.data(), output);
         if (invalid) {
+            if (result.invalidLine == 0)
+                result.invalidLine = std::ranges::count(text, '\n') + 1;
             text += replacementCharacter;
             input += std::min(unit, left);
             left -= std::min(unit, left);
         }
     }
-    return text;
+    return result;
 }
 
 std::string mapUnicode(std::string_view text, int options) {
@@ -108,20 +114,6 @@ std::string mapUnicode(std::string_view text, int options) {
     return length < 0 ? std::string(text) : std::string(mapped, mapped + length);
 }
 
-/// Replaces each run of invalid bytes or U+FFFD with one slash, which no file name contains.
-std::string lossyFileName(std::string_view name) {
-    std::string result;
-    while (!name.empty()) {
-        const auto length = utf8Length(name);
-        if (length > 0 && !name.starts_with(replacementCharacter))
-            result += name.substr(0, std::size_t(length));
-        else if (!result.ends_with('/'))
-            result += '/';
-        name.remove_prefix(length > 0 ? std::size_t(length) : 1);
-    }
-    return result;
-}
-
 } // namespace
 
 DecodedText decodeText(std::string bytes, std::string encoding) {
@@ -129,11 +121,12 @@ DecodedText decodeText(std::string bytes, std::string encoding) {
         encoding = detectEncoding(bytes);
     else if (foldedText(encoding) == "latin-1")
         encoding = "Latin1"; // Python's spelling
-    if (encoding != "UTF-8")
-        bytes = convertToUtf8(bytes, encoding);
-    if (bytes.starts_with(utf8Bom))
-        bytes.erase(0, utf8Bom.size());
-    return {std::move(bytes), std::move(encoding)};
+    DecodedText result = encoding == "UTF-8" && findInvalidUtf8(bytes) == bytes.npos
+        ? DecodedText{std::move(bytes), encoding}
+        : convertToUtf8(bytes, encoding);
+    if (result.text.starts_with(utf8Bom))
+        result.text.erase(0, utf8Bom.size());
+    return result;
 }
 
 std::string normalizedText(std::string_view text) {
@@ -148,29 +141,6 @@ std::string foldedText(std::string_view text) {
         if (letter >= 'A' && letter <= 'Z')
             letter += 'a' - 'A';
     return lower;
-}
-
-std::string pathOnDisk(const std::string& path) {
-    namespace fs = std::filesystem;
-    if (path.find(replacementCharacter) == path.npos)
-        return path;
-    std::error_code error;
-    fs::path found;
-    for (const fs::path& part : fs::path(path)) {
-        std::vector<fs::path> matches;
-        if (fs::exists(found / part, error))
-            matches = {part};
-        else
-            for (fs::directory_iterator entry(found / ".", error), end; entry != end;
-                 entry.increment(error))
-                if (lossyFileName(entry->path().filename().string())
-                    == lossyFileName(part.string()))
-                    matches.push_back(entry->path().filename());
-        if (matches.size() != 1)
-            return path;
-        found /= matches.front();
-    }
-    return found;
 }
 
 } // namespace ringside

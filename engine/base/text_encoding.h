@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include <cstdint>
 #include <string>
 #include <string_view>
 
@@ -9,11 +10,12 @@ namespace ringside {
 struct DecodedText {
     std::string text; ///< UTF-8, without a byte order mark
     std::string encoding; ///< of the input, as iconv names it
+    std::int64_t invalidLine = 0; ///< the first with bytes that were replaced, from 1; 0 if none
 };
 
-/// Converts a file's bytes to UTF-8. Without `encoding`, it detects UTF-8, UTF-16 and UTF-32, and
-/// falls back to Windows-1252. Invalid bytes become U+FFFD. Throws FileError for an unknown
-/// encoding.
+/// Converts a file's bytes to UTF-8. Without `encoding`, the byte order mark decides; other files
+/// are UTF-8, or Windows-1252 if uchardet finds Latin script. Invalid bytes become U+FFFD. Throws
+/// FileError if `encoding` is unknown.
 DecodedText decodeText(std::string bytes, std::string encoding = {});
 
 /// Unicode NFKC: composes accents, and replaces full-width characters and no-break spaces.
@@ -21,9 +23,5 @@ std::string normalizedText(std::string_view text);
 
 /// NFKC with case folding, for comparing names.
 std::string foldedText(std::string_view text);
-
-/// JSON and Qt store bytes that are not UTF-8 as U+FFFD. Returns the existing path that was stored
-/// as `path`, or `path` itself if there is not exactly one.
-std::string pathOnDisk(const std::string& path);
 
 } // namespace ringside

@@ -50,7 +50,7 @@ bool isVariantOf(const std::string& file, std::string name) {
 std::string findFile(const std::string& place, const std::string& name) {
     namespace fs = std::filesystem;
     std::error_code ignored;
-    const fs::path given = pathOnDisk(place);
+    const fs::path given = place;
     for (const fs::path& path :
         {given / name, given / (name + ".gz"), given / name / name, given / "raw" / name})
         if (fs::is_regular_file(path, ignored))
@@ -134,7 +134,7 @@ std::string installedFashionMnist() {
 
 std::vector<std::string> filesOf(const DataSettings& data, Part part) {
     if (data.source == DataSource::Csv)
-        return {pathOnDisk(data.path)};
+        return {data.path};
     if (data.source != DataSource::Idx && data.source != DataSource::FashionMnist)
         return {};
     const std::string folder = data.source == DataSource::Idx ? data.path : installedFashionMnist();

@@ -70,6 +70,11 @@ IdxHeader parseHeader(std::span<const std::uint8_t> content, const std::string& 
 
 std::vector<std::uint8_t> readWhole(const std::string& path) {
     std::error_code failure;
+    // Scenarios are JSON, and both JSON and Qt store such bytes as U+FFFD.
+    if (decodeText(path, "UTF-8").invalidLine > 0
+        || (path.find("\uFFFD") != path.npos && !std::filesystem::exists(path, failure)))
+        throw FileError(
+            "cannot read " + path + ": its path is not valid UTF-8. Rename the file or its folder");
     // A folder, pipe or device could give endless bytes or block for ever.
     if (!std::filesystem::is_regular_file(path, failure))
         throw FileError("cannot read " + path + ": "
@@ -104,7 +109,7 @@ IdxArray parseIdx(std::vector<std::uint8_t> content, const std::string& name) {
 }
 
 std::vector<std::uint8_t> readMaybeGzip(const std::string& path) {
-    std::vector<std::uint8_t> content = readWhole(pathOnDisk(path));
+    std::vector<std::uint8_t> content = readWhole(path);
     if (isGzip(content))
         return inflateGzip(content, path, largestFile);
     return content;

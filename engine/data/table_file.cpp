@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/data/table_file.h"
 
-#include "engine/base/text_encoding.h"
 #include "engine/data/csv.h"
 #include "engine/data/data_summary.h"
 #include "engine/data/file_version.h"
@@ -101,7 +100,7 @@ std::string tableBytes(const std::string& path) {
 std::shared_ptr<const LoadedTable> loadTable(const DataSettings& data, TableTask task) {
     auto& [mutex, cache] = tableCache();
     const std::lock_guard lock(mutex);
-    const FileVersion version = FileVersion::of(pathOnDisk(data.path));
+    const FileVersion version = FileVersion::of(data.path);
     for (const CachedTable& entry : cache) {
         const TableTask inferred = entry.table->report.classes.empty() ? TableTask::Regression
                                                                        : TableTask::Classification;

@@ -5,7 +5,6 @@
 #include "engine/data/dataset.h"
 #include "engine/process/run_directory.h"
 
-#include "engine/base/text_encoding.h"
 #include "engine/scenario/schema/json_text.h"
 #include <QCryptographicHash>
 #include <QDir>
@@ -107,8 +106,8 @@ std::string pieceOf(const Supply& supply, std::int64_t offset) {
 Delivery::Delivery(std::string_view listing) {
     try {
         for (const nlohmann::json& file : parsedJson(listing))
-            m_supplies.push_back({pathOnDisk(file.at("path").get<std::string>()), file.at("bytes"),
-                file.at("sha256")});
+            m_supplies.push_back(
+                {file.at("path").get<std::string>(), file.at("bytes"), file.at("sha256")});
     } catch (const nlohmann::json::exception&) {
         throw Error("received a malformed file list from the coordinator");
     }

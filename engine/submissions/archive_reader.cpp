@@ -33,8 +33,9 @@ private:
 
 std::string memberPath(archive_entry* entry) {
     const char* const raw = archive_entry_pathname(entry);
-    DecodedText name = decodeText(raw ? raw : "");
-    if (raw && name.encoding != "UTF-8")
+    DecodedText name = decodeText(raw ? raw : "", "UTF-8");
+    // Not libarchive's hdrcharset, which would also convert the unmarked UTF-8 that macOS writes.
+    if (raw && name.invalidLine > 0)
         name = decodeText(raw, "CP850"); // as Windows writes zip files in Western Europe
     std::ranges::replace(name.text, '\\', '/');
     return name.text;

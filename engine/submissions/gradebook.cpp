@@ -343,6 +343,9 @@ Gradebook parseGradebook(
     const std::string byteOrderMark = "\xEF\xBB\xBF";
     const bool hasMark = bytes.starts_with(byteOrderMark);
     const DecodedText decoded = decodeText(std::move(bytes));
+    if (decoded.invalidLine > 0)
+        throw FileError("line " + std::to_string(decoded.invalidLine) + " is not valid "
+            + decoded.encoding + "; save the file as CSV in UTF-8");
     const std::string prefix = hasMark || decoded.encoding != "UTF-8" ? byteOrderMark : "";
     Gradebook book{.text = prefix + decoded.text};
     const Sheet sheet = findSheet(std::string_view(book.text).substr(prefix.size()));

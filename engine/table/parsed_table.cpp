@@ -16,6 +16,24 @@ namespace ringside {
 
 namespace {
 
+DecodedText decodeTable(std::string bytes, const std::string& encoding, TableNotes& notes) {
+    DecodedText decoded = decodeText(std::move(bytes), encoding);
+    const std::string_view text = decoded.text;
+    if (text.substr(0, 2).find('\0') != text.npos) // UTF-16 without a byte order mark
+        decoded.invalidLine = 1;
+    if (decoded.invalidLine > 0)
+        throw TableError(TableIssue::WrongEncoding, decoded.invalidLine, decoded.encoding);
+    if (encoding.empty() && !decoded.encoding.starts_with("UTF")) {
+        constexpr std::string_view separators = ",;|\t\r\n\"";
+        const auto at = std::size_t(
+            std::ranges::find_if(text, [](char c) { return (c & 0x80) != 0; }) - text.begin());
+        const std::size_t start = text.find_last_of(separators, at) + 1;
+        notes.add(tableNote(TableIssue::GuessedEncoding,
+            quotedCell(text.substr(start, text.find_first_of(separators, at) - start))));
+    }
+    return decoded;
+}
+
 /// Converts ARFF to CSV, with the settings to match, and rejects other formats that are not
 /// delimited text.
 void convertTextFormat(std::string& text, DataSettings& settings) {
@@ -191,11 +209,11 @@ std::set<std::size_t> columnsNamed(
 ParsedTable parseTable(std::string bytes, const DataSettings& settings) {
     if (const std::string_view format = binaryFormatName(bytes); !format.empty())
         throw TableError(TableIssue::BinaryFile, format);
-    DecodedText decoded = decodeText(std::move(bytes), settings.encoding);
+    ParsedTable table;
+    DecodedText decoded = decodeTable(std::move(bytes), settings.encoding, table.notes);
     DataSettings layoutSettings = settings;
     if (settings.reader > 2)
         convertTextFormat(decoded.text, layoutSettings);
-    ParsedTable table;
     const TableLayout layout = detectLayout(decoded.text, layoutSettings, table.notes);
     table.encoding = decoded.encoding;
     table.separator = layout.separator;

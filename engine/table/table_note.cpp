@@ -15,6 +15,9 @@ struct IssuePattern {
 };
 
 constexpr IssuePattern issuePatterns[]{
+    {TableIssue::GuessedEncoding,
+        "The file is not UTF-8 and was read as Windows-1252. If %1 looks wrong, set "
+        "data.encoding."},
     {TableIssue::SkippedPreamble,
         "Skipped text above the data, starting in line %1 (lines: %2). If this is wrong, set "
         "data.header_line."},
@@ -75,6 +78,9 @@ constexpr IssuePattern issuePatterns[]{
         "version %2 is used."},
     {TableIssue::MoreNotes, "Similar warnings not shown: %1."},
     {TableIssue::BinaryFile, "The file is not text; its format is %1. Save or unpack it as CSV."},
+    {TableIssue::WrongEncoding,
+        "Line %1 is not %2 text. Save the file as UTF-8, or set data.encoding, for example to "
+        "Windows-1251 (Russian), CP932 (Japanese), GBK (Chinese) or UTF-16LE."},
     {TableIssue::TextFormat,
         "The file is not a delimited table; its format is %1. Save the table as CSV."},
     {TableIssue::NoRows, "The file contains no data rows."},

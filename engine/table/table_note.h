@@ -12,6 +12,7 @@ namespace ringside {
 
 /// Warnings, then errors from BinaryFile on.
 enum class TableIssue : std::uint8_t {
+    GuessedEncoding,
     SkippedPreamble,
     GuessedHeader,
     SkippedRagged,
@@ -40,6 +41,7 @@ enum class TableIssue : std::uint8_t {
     OtherReader,
     MoreNotes,
     BinaryFile,
+    WrongEncoding,
     TextFormat,
     NoRows,
     OneColumn,

@@ -145,7 +145,6 @@ private slots:
         QTest::newRow("totals") << plain + "1830,700,Total\n";
         QTest::newRow("UTF-8 mark") << encoded(plain, QStringConverter::Utf8, true);
         QTest::newRow("UTF-16") << encoded(plain, QStringConverter::Utf16LE, true);
-        QTest::newRow("UTF-16 without mark") << encoded(plain, QStringConverter::Utf16BE, false);
         QTest::newRow("Latin-1") << QByteArray(plain).replace("elm", "\x65\xE4m");
     }
     void readsEveryFormAlike() {

@@ -268,7 +268,7 @@ void WhoMayJoin::receivedDataGoesToTheCache() {
     NodeConfiguration node;
     DataSettings& data = node.scenario.data;
     data.source = DataSource::Csv;
-    data.path = folder.path().toStdString() + "/bl\xFCten.csv"; // Latin-1
+    data.path = folder.path().toStdString() + "/blüten.csv";
     std::ofstream(data.path) << "x,y\n1,2\n";
     const std::vector<Supply> supplies = suppliesOf(data, {});
     const std::string piece = pieceOf(supplies.at(0), 0);

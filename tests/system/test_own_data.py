@@ -66,12 +66,35 @@ class OwnDataTest(unittest.TestCase):
         Path("scenario.txt").write_text('{"ringside": 1}')
         self.call("scenario", "validate", "scenario.txt")
 
-    def test_processes_train_on_a_latin_1_name_as_simulated(self):
+    def test_a_path_that_is_not_utf_8_is_refused_with_the_remedy(self):
         name = os.fsdecode(b"b\xe4ume.csv")
         Path(name).write_text(table())
-        run = json.loads(self.call("run", name, *SHORT, "--record", "a.ringside", "--json").stdout)
-        for source in ("trees.csv", "a.ringside"):
-            self.assertEqual(self.train(source, *SHORT)["weights_sha256"], run["weights_sha256"])
+        for typed in (name, "b\ufffdume.csv"):  # the second as the GUI passes it on
+            self.assertIn("not valid UTF-8. Rename", self.call("run", typed, code=3).stderr)
+
+    def write_encoded(self, encoding, column, classes):
+        rows = (f"{row % 2 * 5 + row / 50};{classes[row % 2]}\r\n" for row in range(20))
+        Path("t.csv").write_bytes((f"{column};label\r\n" + "".join(rows)).encode(encoding))
+
+    def test_western_tables_from_excel_need_no_option(self):
+        for column, classes in [("Länge", ["a", "b"]), ("Preis €", ["a", "b"]), ("m²", ["a", "b"]),
+                                ("x", ["grün", "rot"]), ("durée", ["hiver", "été"]), ("x", ["Blåbær", "Rød"])]:
+            self.write_encoded("cp1252", column, classes)
+            report = self.call("simulate", "t.csv", *SHORT).stderr
+            for text in (*classes, column if column != "x" else "", "read as Windows-1252"):
+                self.assertIn(text, report)
+
+    def test_other_scripts_need_the_encoding(self):
+        for encoding, column, classes in [("cp1251", "длина", ["кошка", "собака"]), ("cp1251", "x", ["да", "нет"]),
+                                          ("cp1251", "x", ["КОШКА", "СОБАКА"]), ("koi8-r", "вес", ["да", "нет"]),
+                                          ("cp932", "長さ", ["猫", "犬"]), ("cp932", "x", ["男", "女"]),
+                                          ("cp932", "重さ", ["リンゴ", "ミカン"]), ("euc-jp", "長さ", ["猫", "犬"]),
+                                          ("utf-16le", "x", ["oak", "elm"])]:
+            with self.subTest(encoding=encoding, classes=classes):
+                self.write_encoded(encoding, column, classes)
+                self.assertIn("set data.encoding", self.call("simulate", "t.csv", code=3).stderr)
+                report = self.call("simulate", "t.csv", *SHORT, "--set", f"data.encoding={encoding}").stderr
+                self.assertTrue(all(name in report for name in classes), report)
 
     def test_regression(self):
         model = ["--set", "model.loss=mean_squared_error", "--set", "model.layers=[3,16,1]"]

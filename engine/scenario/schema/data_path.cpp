@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/scenario/schema/data_path.h"
 
-#include "engine/base/text_encoding.h"
-
 #include <cstdlib>
 #include <filesystem>
 
@@ -15,7 +13,7 @@ namespace fs = std::filesystem;
 /// The path of IDX files may end with the start of their names.
 bool dataExists(const fs::path& path, DataSource source) {
     std::error_code error;
-    if (fs::exists(pathOnDisk(path), error))
+    if (fs::exists(path, error))
         return true;
     if (source != DataSource::Idx)
         return false;

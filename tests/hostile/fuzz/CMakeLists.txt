@@ -21,7 +21,8 @@ execute_process(COMMAND ${CLANG} -print-file-name=libclang_rt.fuzzer-x86_64.a OU
 
 add_compile_options(-O1 -g1 -ffunction-sections -fsanitize=address,undefined -fno-sanitize-recover=undefined)
 include_directories(${root})
-link_libraries(ZLIB::ZLIB SQLite::SQLite3 nlohmann_json::nlohmann_json Qt6::Core Threads::Threads zmq utf8proc)
+link_libraries(ZLIB::ZLIB SQLite::SQLite3 nlohmann_json::nlohmann_json Qt6::Core Threads::Threads zmq uchardet utf8proc)
+include_directories(SYSTEM /usr/include/uchardet)
 include(${root}/engine/scenario/built_in.cmake)
 
 # part(ROOM [SOURCES...]): some of its sources, or all; compiled together, as in the usual build.
