@@ -7,6 +7,7 @@
 #include "engine/base/error.h"
 #include "engine/base/file_text.h"
 #include "engine/export/export_data.h"
+#include "engine/scenario/schema/json_text.h"
 #include "views/figure/curve_filter.h"
 #include "views/figure/figure_caption.h"
 #include "views/figure/figure_export.h"
@@ -95,14 +96,16 @@ void requireFigureEnding(const std::string& path) {
 
 FigureRecipe recipeFrom(const std::string& path) {
     QString fault;
-    QJsonParseError error;
-    const QByteArray text = QByteArray::fromStdString(fileText(path, 16 << 20));
-    const QJsonDocument document = QJsonDocument::fromJson(text, &error);
-    if (text.trimmed().isEmpty())
+    const std::string text = fileText(path, largestScenarioText);
+    if (text.find_first_not_of(" \t\r\n") == text.npos)
         throw FileError(path + " is empty.");
-    if (error.error != QJsonParseError::NoError)
-        throw FileError(path + " is not valid JSON: " + error.errorString().toStdString()
-            + " at byte " + std::to_string(error.offset) + ".");
+    QJsonDocument document;
+    try {
+        document
+            = QJsonDocument::fromJson(QByteArray::fromStdString(jsonText(parseUserJson(text))));
+    } catch (const ScenarioError& error) {
+        throw FileError(path + ": " + error.what());
+    }
     if (document.isArray() && path.ends_with(".figures.json"))
         throw FileError(path
             + " lists the figures that are saved with a run. Draw one with --what figure:NAME.");

@@ -9,7 +9,6 @@
 #include "engine/python/step_check.h"
 #include "engine/scenario/schema/nearest_name.h"
 #include "engine/scenario/schema/object_reader.h"
-#include "engine/scenario/schema/relaxed_json.h"
 
 #include <algorithm>
 #include <filesystem>
@@ -126,7 +125,7 @@ public:
         : m_find(std::move(find)) { }
 
     Assignment parse(const std::string& text) {
-        const nlohmann::json json = parseStrictly(toStandardJson(text), m_faults);
+        const nlohmann::json json = parseUserJson(text, &m_faults);
         FieldReader top(ObjectReader(json, "", m_faults));
         m_result.files[criteriaFileName] = text;
         m_kind = json.is_object() ? top.requiredText("kind") : "";

@@ -8,7 +8,6 @@
 #include "engine/import/chunk_reader.h"
 #include "engine/scenario/presets/model_config.h"
 #include "engine/scenario/schema/json_text.h"
-#include "engine/scenario/schema/relaxed_json.h"
 
 #include <algorithm>
 #include <cstring>
@@ -116,21 +115,17 @@ std::string modelConfigAt(const std::string& path) {
     if (!fs::is_regular_file(file, ignored) || fs::file_size(file, ignored) > largestScenarioText)
         return {};
     try {
-        std::vector<Fault> duplicates;
         const std::string text = decodeText(givenText(file, largestScenarioText)).text;
-        return text.find("model_type") != text.npos
-                && isModelConfig(parseStrictly(toStandardJson(text), duplicates))
-            ? file
-            : "";
+        return text.find("model_type") != text.npos && isModelConfig(parseUserJson(text)) ? file
+                                                                                          : "";
     } catch (const Error&) {
         return {};
     }
 }
 
 ImportNotes modelConfigNotes(const std::string& file) {
-    std::vector<Fault> duplicates;
-    const ModelAssumptions assumptions = modelAssumptions(parseStrictly(
-        toStandardJson(decodeText(givenText(file, largestScenarioText)).text), duplicates));
+    const ModelAssumptions assumptions
+        = modelAssumptions(parseUserJson(givenText(file, largestScenarioText)));
     ImportNotes notes;
     if (assumptions.assumesShape)
         notes.push_back({ImportIssue::AssumedShape});

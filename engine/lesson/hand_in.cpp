@@ -6,7 +6,6 @@
 #include "engine/lesson/lesson_blocks.h"
 #include "engine/lesson/lesson_runs.h"
 #include "engine/scenario/schema/json_text.h"
-#include "engine/scenario/schema/relaxed_json.h"
 
 #include <algorithm>
 
@@ -107,7 +106,7 @@ HandIn readHandIn(std::string_view text, std::vector<std::string>* remarks) {
     nlohmann::json json;
     std::vector<Fault> repeated;
     try {
-        json = parseStrictly(toStandardJson(decodeText(std::string(text)).text), repeated);
+        json = parseUserJson(text, &repeated);
     } catch (const Error&) {
         throw Error("Not a valid hand-in: the file is damaged, or it has a different format.");
     }

@@ -39,16 +39,14 @@ std::optional<Json> parsed(const LessonBlock& block, LessonFaults& faults) {
         return std::nullopt;
     }
     try {
-        Json runs = parsedJson<Json>(block.text);
         std::vector<Fault> repeated;
-        parseStrictly(block.text, repeated);
+        Json runs = parseUserJson<Json>(block.text, &repeated);
         for (const Fault& fault : repeated)
             faults.add(
                 lineOfName(block, fault.path), '"' + fault.path + "\" " + fault.sentence + '.');
         return runs;
-    } catch (const Json::parse_error& error) {
-        const std::size_t place = std::min<std::size_t>(error.byte, block.text.size());
-        faults.add(block.line + lineAt(block.text, place > 0 ? place - 1 : 0),
+    } catch (const JsonSyntaxError& error) {
+        faults.add(block.line + error.line() - 1,
             "Invalid JSON: check for a missing comma, quote or bracket on or before this line.");
         return std::nullopt;
     }
@@ -154,7 +152,7 @@ std::uint64_t drawOf(const std::string& key) {
 
 void readRuns(const LessonBlock& typed, Act act, Lesson& lesson, LessonFaults& faults) {
     LessonBlock block = typed;
-    block.text = toStandardJson(typed.text);
+    block.text = toStandardJson(typed.text); // errors are located by their quoted names
     const std::optional<Json> runs = parsed(block, faults);
     if (!runs)
         return;

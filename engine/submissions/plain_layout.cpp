@@ -127,8 +127,11 @@ std::size_t countStudents(std::span<const Entry* const> entries) {
     for (const SubmittedFile& file : files) {
         if (file.kind != FileKind::Answers)
             continue;
-        const auto handIn = parsedJsonIfAny(file.text ? decodeText(*file.text).text : "");
-        students.insert(handIn.contains("student") ? jsonText(handIn["student"]) : file.path);
+        try {
+            students.insert(jsonText(parseUserJson(file.text ? *file.text : "").at("student")));
+        } catch (const std::exception&) {
+            students.insert(file.path); // grading reports the damage
+        }
     }
     return students.size();
 }

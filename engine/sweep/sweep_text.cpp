@@ -1,10 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // A sweep as JSON: written and read.
-#include "engine/base/text_encoding.h"
 #include "engine/scenario/schema/json_text.h"
 #include "engine/scenario/schema/quantity_parser.h"
 #include "engine/scenario/schema/recorded_scenario.h"
-#include "engine/scenario/schema/relaxed_json.h"
 #include "engine/scenario/schema/scenario_json.h"
 #include "engine/scenario/schema/typed_values.h"
 #include "engine/sweep/paper_sweeps.h"
@@ -158,13 +156,10 @@ std::string sweepText(const SweepPlan& plan) {
 }
 
 SweepPlan sweepFromText(std::string_view text) {
-    const std::string standard = toStandardJson(decodeText(std::string(text)).text);
     std::vector<Fault> duplicates;
-    if (standard.find("\"ringside_sweep\"") != standard.npos)
-        parseStrictly(standard, duplicates); // reports the line of a syntax error
+    const auto value = parseUserJson<ordered_json>(text, &duplicates);
     if (!duplicates.empty())
         throw ScenarioError(std::move(duplicates));
-    const ordered_json value = parsedJsonIfAny<ordered_json>(standard);
     if (!value.is_object() || wholeNumberIn(value.value("ringside_sweep", ordered_json())) != 1)
         throw ScenarioError("ringside_sweep",
             "must be 1. This file is not a sweep description; use the sweep.json from a sweep "

@@ -53,8 +53,7 @@ private slots:
         QTest::addColumn<QByteArray>("text");
         for (const char* text : {"", " ", "null", "[]", "3", "\"x\"", "{", "{\"seed\":NaN}",
                  "{\"seed\":Infinity}", "{\"seed\":1e999}", "{\"seed\":01}", "{\"seed\":1,,}",
-                 "{'seed:1}", "{} {}", "{\"name\":\"\xFF\"}", "{\"name\":\"\xC3\"}",
-                 "{\"name\":\"\\ud800\"}", "// {}", "{} /*", "{,}"})
+                 "{'seed:1}", "{} {}", "{\"name\":\"\\ud800\"}", "// {}", "{} /*", "{,}"})
             QTest::newRow(text) << QByteArray(text);
     }
     void notJson() {

@@ -245,6 +245,8 @@ void CliFigures::saysWhatIsWrongWithARecipe() {
     };
     QVERIFY(refusal("").contains("is empty"));
     QVERIFY(refusal("[1]").contains("must contain one JSON object"));
+    // Comments and trailing commas are accepted, so the error is about the content.
+    QVERIFY(refusal("\xEF\xBB\xBF[1,] // edited").contains("must contain one JSON object"));
     const QByteArray torn = refusal("{\"ringside_figure\": 1, \"name\"");
     QVERIFY2(torn.contains("is not valid JSON") && !torn.contains("byte 0"), torn);
 }

@@ -6,6 +6,7 @@
 #include "engine/base/file_text.h"
 #include "engine/catalog/catalog.h"
 #include "engine/library/library_trash.h"
+#include "engine/scenario/schema/json_text.h"
 
 #include <QCoreApplication>
 #include <QFile>
@@ -157,28 +158,28 @@ std::vector<FigureRecipe> recipesOf(const QString& runFile, QString* fault) {
     QFile file(recipeFile(runFile));
     if (!file.exists())
         return {};
-    QByteArray text;
+    QJsonDocument document;
     try {
-        text = QByteArray::fromStdString(fileText(file.fileName().toStdString(), largestFile));
+        const std::string text = fileText(file.fileName().toStdString(), largestFile);
+        if (text.find_first_not_of(" \t\r\n") == text.npos) {
+            *fault = FigureRecipeText::tr(
+                "The figure list %1 is empty. Delete the file to start a new list.")
+                         .arg(file.fileName());
+            return {};
+        }
+        document
+            = QJsonDocument::fromJson(QByteArray::fromStdString(jsonText(parseUserJson(text))));
     } catch (const FileError& failure) {
         *fault = QString::fromUtf8(failure.what());
         return {};
-    }
-    QJsonParseError error;
-    if (const QByteArray first = text.trimmed().left(1); first != "[") {
-        *fault = first.isEmpty()
-            ? FigureRecipeText::tr(
-                "The figure list %1 is empty. Delete the file to start a new list.")
-                  .arg(file.fileName())
-            : FigureRecipeText::tr("%1 is not a figure list: expected a JSON array.")
-                  .arg(file.fileName());
+    } catch (const ScenarioError& failure) {
+        *fault = FigureRecipeText::tr("%1 is not a figure list. %2")
+                     .arg(file.fileName(), QString::fromUtf8(failure.what()));
         return {};
     }
-    const QJsonDocument document = QJsonDocument::fromJson(text, &error);
     if (!document.isArray()) {
-        *fault = FigureRecipeText::tr("%1 is not a figure list: %2 at byte %3.")
-                     .arg(file.fileName(), error.errorString())
-                     .arg(error.offset);
+        *fault = FigureRecipeText::tr("%1 is not a figure list: expected a JSON array.")
+                     .arg(file.fileName());
         return {};
     }
     std::vector<FigureRecipe> recipes;

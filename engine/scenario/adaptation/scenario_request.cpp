@@ -556,8 +556,7 @@ ScenarioRequest ScenarioRequest::migrated() const {
 }
 
 ScenarioRequest ScenarioRequest::fromText(std::string_view text) {
-    std::vector<Fault> duplicates;
-    const nlohmann::json saved = parseStrictly(text, duplicates);
+    const nlohmann::json saved = parseUserJson(text);
     try {
         ScenarioRequest request(uncheckedScenario(jsonText(saved.at("origin"))));
         request.m_scenario = uncheckedScenario(jsonText(saved.at("scenario")));

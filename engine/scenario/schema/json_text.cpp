@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/scenario/schema/json_text.h"
 
+#include "engine/base/text_encoding.h"
 #include "engine/scenario/schema/object_reader.h"
+#include "engine/scenario/schema/relaxed_json.h"
 
 #include <algorithm>
 #include <set>
@@ -32,8 +34,9 @@ std::string reasonOf(const json::exception& error) {
 /// because the parser's own hook for building a value costs time quadratic in the length of a list.
 class Walk : public nlohmann::json_sax<json> {
 public:
-    explicit Walk(std::vector<Fault>& faults)
-        : m_faults(faults) { }
+    Walk(std::string_view text, std::vector<Fault>& faults)
+        : m_text(text)
+        , m_faults(faults) { }
 
     bool null() override { return true; }
     bool boolean(bool) override { return true; }
@@ -53,8 +56,10 @@ public:
         return true;
     }
     bool parse_error(
-        std::size_t, const std::string&, const nlohmann::detail::exception& error) override {
-        refuse("The text is not valid JSON: " + reasonOf(error));
+        std::size_t end, const std::string&, const nlohmann::detail::exception& error) override {
+        const std::string_view before = m_text.substr(0, std::min(end, m_text.size()) - 1);
+        throw JsonSyntaxError({"", "The text is not valid JSON: " + reasonOf(error)},
+            1 + int(std::ranges::count(before, '\n')));
     }
 
 private:
@@ -72,6 +77,7 @@ private:
         return true;
     }
 
+    std::string_view m_text;
     std::vector<Fault>& m_faults;
     std::vector<std::set<std::string>> m_names; ///< of each object (or, unused, list) that is open
     int m_repeated = 0;
@@ -128,12 +134,18 @@ std::string jsonText(const nlohmann::ordered_json& value, int indent) {
     return textOf(value, indent);
 }
 
-json parseStrictly(std::string_view text, std::vector<Fault>& faults) {
-    if (text.size() > largestScenarioText)
+template <class Json>
+Json parseUserJson(std::string_view bytes, std::vector<Fault>* duplicates) {
+    if (bytes.size() > largestScenarioText)
         refuse("The text is larger than 16 MiB.");
-    Walk walk(faults);
+    const std::string text = toStandardJson(decodeText(std::string(bytes)).text);
+    std::vector<Fault> ignored;
+    Walk walk(text, duplicates ? *duplicates : ignored);
     json::sax_parse(text, &walk);
-    return parsedJson(text);
+    return parsedJson<Json>(text);
 }
+template json parseUserJson(std::string_view bytes, std::vector<Fault>* duplicates);
+template nlohmann::ordered_json parseUserJson(
+    std::string_view bytes, std::vector<Fault>* duplicates);
 
 } // namespace ringside

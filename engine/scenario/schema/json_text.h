@@ -37,8 +37,21 @@ std::string jsonText(const nlohmann::ordered_json& value, int indent = -1);
 /// No scenario text is longer: 16 MiB.
 inline constexpr std::size_t largestScenarioText = 16 * 1024 * 1024;
 
-/// Parses JSON from anywhere: bounded size and nesting, no NaN or Infinity. A name given twice is a
-/// fault in `faults`; text that is no JSON throws ScenarioError.
-nlohmann::json parseStrictly(std::string_view text, std::vector<Fault>& faults);
+class JsonSyntaxError : public ScenarioError {
+public:
+    JsonSyntaxError(Fault error, int line)
+        : ScenarioError(std::vector{std::move(error)})
+        , m_line(line) { }
+    int line() const { return m_line; } ///< from 1
+
+private:
+    int m_line;
+};
+
+/// Parses any JSON file that a user may have written or edited: in the encodings of decodeText(),
+/// with the syntax of toStandardJson(), and with bounded size and nesting. Repeated names are added
+/// to `duplicates`. Throws JsonSyntaxError, or ScenarioError beyond the bounds.
+template <class Json = nlohmann::json>
+Json parseUserJson(std::string_view bytes, std::vector<Fault>* duplicates = nullptr);
 
 } // namespace ringside

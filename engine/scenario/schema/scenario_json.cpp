@@ -15,7 +15,6 @@
 #include "engine/scenario/schema/gpu_json.h"
 #include "engine/scenario/schema/json_text.h"
 #include "engine/scenario/schema/recorded_scenario.h"
-#include "engine/scenario/schema/relaxed_json.h"
 #include "engine/scenario/schema/table_like_text.h"
 #include "engine/scenario/schema/typed_values.h"
 #include "engine/scenario/transformer/transformer.h"
@@ -104,7 +103,7 @@ Scenario withoutSingleGpuNodes(const Scenario& scenario) {
 Scenario readScenario(
     std::string_view text, bool recorded, FieldPaths* leftOut, bool checked = true) {
     std::vector<Fault> faults;
-    json value = parseStrictly(toStandardJson(text), faults);
+    json value = parseUserJson(text, &faults);
     if (isModelConfig(value))
         return scenarioOfModelConfig(value);
     Scenario scenario;
