@@ -48,6 +48,8 @@ class Axes(FigureCase):
         self.assertNotIn("images/s", self.texts("d.svg"))
         self.cli("export a.svg --to a.csv")
         self.assertIn("16", [row["Workers"] for row in self.rows("a.csv")])
+        self.cli("export a.svg --y-title Memory(GB) --to b.svg")
+        self.assertIn("GPU memory: 85.9 GB", [" ".join(text.split()) for text in self.texts("b.svg")])
 
     def test_ticks_follow_the_unit_of_the_title(self) -> None:
         self.cli(SCALING)
@@ -57,6 +59,13 @@ class Axes(FigureCase):
         self.assertLessEqual({"1000", "100000"}, set(self.texts("log.svg")))
         self.cli("export s --y-title Time --y-range 0..4s --to none.svg")
         self.assertIn("4 s", self.texts("none.svg"))
+
+    def test_ranges_take_the_units_of_settings(self) -> None:
+        self.cli("sweep first-run --simulate --set steps=2 --vary bandwidth=1mbit/s,10mbit/s,100mbit/s --out b")
+        self.cli("export b --x-range 10Mbit/s.. --y-range ..900s --y-title Steps(H) --to a.svg")
+        self.cli("export b --x-range 10mbit/s.. --y-range ..900secs --y-title Steps(H) --to b.svg")
+        self.assertEqual(self.texts("a.svg"), self.texts("b.svg"))
+        self.assertIn("not a value of the x axis", self.cli("export b --x-range 2secs.. --to c.svg", 2).stderr)
 
     def test_other_units_are_converted_or_refused(self) -> None:
         self.cli(SCALING)

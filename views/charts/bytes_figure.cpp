@@ -148,6 +148,7 @@ Figure bytesFigure(const RunStore& store, const RunTotals* totals) {
                                  QLocale().toString(double(account.bytesSent.value) / unit, 'g', 4))
                              .arg(large ? "GB" : "MB");
     }
+    bars.endPatterns.fill(QStringLiteral("%1"), bars.rows.size());
     bars.parts.push_back(sent);
     figure.legend.push_back({BytesFigureText::tr("sent"), Qt::NoPen, Marker::None, BarFill::Hue});
     if (supports(scenario, Capability::Prediction))

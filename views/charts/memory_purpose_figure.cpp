@@ -88,6 +88,7 @@ Figure stackedMemory(const std::vector<const Scenario*>& scenarios, const QStrin
     bars.rows = names;
     for (std::size_t row = 0; row < footprints.size(); ++row)
         bars.endTexts << memoryAmountText(*scenarios[row], footprints[row].total());
+    bars.endPatterns.fill(QStringLiteral("%1"), bars.rows.size());
     const MemoryUnit unit = supports(scenario, Capability::GpuCosts)
         ? MemoryUnit{gibibyte, "GiB"}
         : memoryUnitFor(std::ranges::max(footprints, {}, &MemoryFootprint::total).total());
@@ -194,9 +195,10 @@ Figure layoutMemoryFigure(const std::vector<Scenario>& tried, const Scenario& cu
     figure.bars.architecture = ArchitectureKind::Sharded; // the colours stay as rows are added
     figure.subjects = std::move(subjects);
     for (qsizetype row = 0; const Scenario& layout : layouts) {
-        if (memoryVerdictId(layout) == memoryVerdictIds[std::size_t(MemoryVerdict::Tight)])
-            figure.bars.endTexts[row]
-                = MemoryPurposeText::tr("%1, tight").arg(figure.bars.endTexts[row]);
+        if (memoryVerdictId(layout) == memoryVerdictIds[std::size_t(MemoryVerdict::Tight)]) {
+            figure.bars.endPatterns[row] = MemoryPurposeText::tr("%1, tight");
+            figure.bars.endTexts[row] = figure.bars.endPatterns[row].arg(figure.bars.endTexts[row]);
+        }
         ++row;
     }
     return figure;

@@ -49,7 +49,7 @@ private:
     void addTrainedPoints(const Curve&);
     void addRuns();
     static QString findingName(Finding::Kind);
-    QString limitName(double limit) const;
+    QString limitName(const QString& value) const;
     void addFindings(const CurveAnalysis&);
     void fitX();
     void fitY();
@@ -182,10 +182,10 @@ QString WhatIfFigureBuilder::findingName(Finding::Kind kind) {
     return tr("still fits into memory");
 }
 
-QString WhatIfFigureBuilder::limitName(double limit) const {
+QString WhatIfFigureBuilder::limitName(const QString& value) const {
     if (m_result == WhatIfResult::Memory)
-        return m_isExport ? tr("GPU memory: %1").arg(valueText(limit)) : valueText(limit);
-    return m_isExport ? tr("threshold: %1").arg(valueText(limit)) : QString();
+        return m_isExport ? tr("GPU memory: %1").arg(value) : value;
+    return m_isExport ? tr("threshold: %1").arg(value) : QString();
 }
 
 void WhatIfFigureBuilder::addFindings(const CurveAnalysis& analysis) {
@@ -225,11 +225,12 @@ void WhatIfFigureBuilder::fitX() {
         }
     if (const auto limit = limitOf(m_result, m_data.own.scenario); limit && m_data.curves)
         m_figure.series.push_back({.name = valueText(*limit),
-            .endLabel = limitName(*limit),
+            .endLabel = limitName(valueText(*limit)),
             .line = Qt::DashLine,
             .width = 1.2,
             .points = {{low, *limit}, {high, *limit}},
-            .part = FigurePart::Limit});
+            .part = FigurePart::Limit,
+            .labelPattern = limitName(QStringLiteral("%1"))});
     FigureAxis& x = m_figure.x = sliderAxis(m_axis, low, high, 14);
     const QString unit = info.unit == Unit::Seconds ? QStringLiteral("s")
         : info.unit == Unit::Bytes                  ? QStringLiteral("B")

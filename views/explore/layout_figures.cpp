@@ -39,8 +39,10 @@ void describeLayouts(
         all.scenarios.push_back(layout.setup.scenario);
         if (const auto size = microbatchSizeOf(layout.setup.scenario);
             size != microbatchSizeOf(all.scenarios.front()))
-            figure.bars.endTexts[std::ssize(all.scenarios) - 1]
-                += QStringLiteral(", b=%1").arg(size);
+            for (QStringList* texts : {&figure.bars.endTexts, &figure.bars.endPatterns})
+                if (const qsizetype at = std::ssize(all.scenarios) - 1;
+                    texts == &figure.bars.endTexts || !texts->value(at).isEmpty())
+                    (*texts)[at] += QStringLiteral(", b=%1").arg(size);
         if (const ParallelGrid& grid = layout.grid; grid.stages > 1)
             schedules << scheduleName(grid.schedule)
                     + (grid.virtualStages > 1 ? QStringLiteral(" (v = %1)").arg(grid.virtualStages)
@@ -124,6 +126,8 @@ Figure layoutMemoryFigure(const LayoutReport& report) {
     for (const LayoutTableRow& row : rows) {
         const bool isCutOff = report.rows[row.index].memory.highBytes > longest * 1.0001;
         figure.bars.endTexts << (isCutOff || row.verdict.isEmpty() ? row.memoryText : row.verdict);
+        const bool statesLength = !isTransformer && figure.bars.endTexts.back() == row.memoryText;
+        figure.bars.endPatterns << (statesLength ? QStringLiteral("%1") : QString());
     }
     if (limit > 0) {
         figure.bars.markName = isTransformer ? LayoutFigureText::tr("GPU memory")

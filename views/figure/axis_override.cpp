@@ -8,6 +8,7 @@
 #include "views/figure/log_axis.h"
 
 #include <QCoreApplication>
+#include <QLocale>
 #include <QRegularExpression>
 
 #include <algorithm>
@@ -99,21 +100,20 @@ void scaleValues(Figure& figure, bool isX, double factor) {
     scaleBars(figure.bars, factor);
 }
 
-/// The labels of bars and limits. The values of the bars must be in this unit already.
-void convertSizeLabels(Figure& figure, const KnownUnit& unit) {
+/// The labels of bars and limits. The values must be in this unit already.
+void convertSizeLabels(Figure& figure, bool isX, const KnownUnit& unit) {
+    const auto restate = [&](QString& label, const QString& pattern, double value) {
+        if (!label.isEmpty() && !pattern.isEmpty() && value > 0)
+            label = pattern.arg(
+                QLocale().toString(value, 'f', std::max(0, 2 - int(std::floor(std::log10(value)))))
+                + u' ' + unit.symbol);
+    };
     FigureBars& bars = figure.bars;
-    for (qsizetype row = 0; row < bars.endTexts.size(); ++row)
-        bars.endTexts[row] = withSizesIn(unit, bars.endTexts[row], piecesEnd(bars, row));
-    for (FigureBarPart& part : bars.parts)
-        for (QStringList* labels : {&part.labels, &part.shortLabels})
-            for (qsizetype row = 0; row < labels->size(); ++row)
-                (*labels)[row] = withSizesIn(unit, labels->at(row), part.values.value(row));
-    for (FigureLegend& entry : figure.legend)
-        if (entry.part == FigurePart::Limit)
-            entry.word = withSizesIn(unit, entry.word);
+    for (qsizetype row = 0; isX && row < bars.endTexts.size(); ++row)
+        restate(bars.endTexts[row], bars.endPatterns.value(row), piecesEnd(bars, row));
     for (FigureSeries& series : figure.series)
-        if (series.part == FigurePart::Limit)
-            series.endLabel = withSizesIn(unit, series.endLabel);
+        if (!isX && !series.points.isEmpty())
+            restate(series.endLabel, series.labelPattern, figure.y.valueAt(series.points[0].y()));
 }
 
 class AxisEditor {
@@ -194,13 +194,13 @@ private:
             return std::nullopt;
         const KnownUnit own = unitOfValues(m_axis), wanted = unitOfTitle(m_wanted.title);
         const bool isNumeric = hasNumericAxis(m_figure, m_isX ? Qt::Horizontal : Qt::Vertical);
-        const bool isPlainNumber
-            = wanted.quantity == KnownUnit::Quantity::Ratio && wanted.factor == 1;
+        const bool isPlainNumber = wanted.quantity == Unit::None && wanted.factor == 1;
         const bool statesUnit = own.isKnown() && own.symbol != u"fraction";
         if (wanted.isKnown() && !statesUnit && (!isNumeric || isPlainNumber))
             return std::nullopt;
         if (wanted.isKnown()
-            && (wanted.quantity != own.quantity || (!isNumeric && wanted.factor != own.factor)))
+            && (!own.isKnown() || wanted.quantity != own.quantity
+                || (!isNumeric && wanted.factor != own.factor)))
             return error("title",
                 tr("The %1 axis shows \"%2\", which cannot be converted to %3. Change or remove "
                    "the unit in the title.")
@@ -233,8 +233,8 @@ private:
                                        .arg(QRegularExpression::escape(from.symbol))),
                 unit.symbol);
         }
-        if (unit.quantity == KnownUnit::Quantity::Size)
-            convertSizeLabels(m_figure, unit);
+        if (unit.quantity == Unit::Bytes)
+            convertSizeLabels(m_figure, m_isX, unit);
     }
 
     void setTitle() {

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/scenario/unit.h"
 #include "views/portable/figure/figure_axis.h"
 
-#include <cstdint>
 #include <optional>
 
 namespace ringside {
@@ -15,21 +15,17 @@ QString axisUnit(const FigureAxis&);
 
 /// A unit that can be converted into others of its quantity.
 struct KnownUnit {
-    enum class Quantity : std::uint8_t { None, Time, Size, Rate, Ratio };
-    Quantity quantity = Quantity::None;
+    Unit quantity = Unit::None; ///< None for ratios
     double factor = 0; ///< in seconds, bytes, bit/s or as a fraction
     QString symbol;
 
-    bool isKnown() const { return quantity != Quantity::None; }
-    double seconds() const { return quantity == Quantity::Time ? factor : 0; }
+    bool isKnown() const { return factor > 0; }
+    double seconds() const { return quantity == Unit::Seconds ? factor : 0; }
 };
 /// The unit in a title such as "Time (ms)", "Sent [MB per step]" or "Memory in GB".
 KnownUnit unitOfTitle(const QString& title);
 /// Values of at most 1 without a unit count as fractions.
 KnownUnit unitOfValues(const FigureAxis&);
-/// Rewrites sizes such as "7.5 GiB" in another unit. If one is the rounded form of `exact`, which
-/// is in that unit, `exact` replaces it.
-QString withSizesIn(const KnownUnit&, QString text, double exact = 0);
 
 /// The value of "64", "500ms", "10 Gbit/s", "4k" or "80%" in the axis' unit. A plain number has the
 /// unit of the ticks. Nothing if it is not a number, or the unit does not fit.

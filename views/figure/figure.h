@@ -77,6 +77,7 @@ struct FigureSeries {
     QList<double> widthsLeft; ///< the same along x; only for painting
     FigurePart part = FigurePart::Data;
     int dashNumber = 0; ///< from 1, among the patterns of its role; 0 = by its place in the figure
+    QString labelPattern; ///< if endLabel states the y value: that label with %1 in its place
     bool operator==(const FigureSeries&) const = default;
 };
 
@@ -147,6 +148,7 @@ struct FigureBars {
     QList<double> laneEnds; ///< by row: up to here, the gaps between spans are waits
     QStringList notes; ///< by row, for the tooltip; empty = the values
     FigurePart markPart = FigurePart::Predicted;
+    QStringList endPatterns; ///< by row, if its end text states its length: with %1 in that place
 
     /// The length of a value on the x axis.
     double lengthOf(double value) const { return whole > 0 ? 100 * value / whole : value; }

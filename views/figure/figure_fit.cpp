@@ -169,6 +169,7 @@ Figure withNamesAboveBars(Figure figure) {
         addGaps(part.shortLabels, QString());
     }
     addGaps(bars.endTexts, QString());
+    addGaps(bars.endPatterns, QString());
     addGaps(bars.marks, double(NAN));
     addGaps(bars.starts, 0.0);
     return figure;

@@ -99,6 +99,7 @@ void groupBars(FigureBars& bars, qsizetype workers) {
     bars.marks = groupMeans(bars.marks, groups);
     bars.starts = groupMeans(bars.starts, groups);
     bars.endTexts = commonTexts(bars.endTexts, groups);
+    bars.endPatterns = commonTexts(bars.endPatterns, groups);
     bars.notes.clear();
     bars.rows = groupNames(bars.rows, groups);
 }

@@ -149,6 +149,7 @@ template <typename Io>
 void describe(Io& io, FigureSeries& series) {
     io("name", series.name);
     io("end_label", series.endLabel);
+    io("label_pattern", series.labelPattern);
     io("architecture", series.architecture);
     io.choice("line", series.line, int(Qt::CustomDashLine));
     io("width", series.width);
@@ -207,6 +208,7 @@ void describe(Io& io, FigureBars& bars) {
     io("rows", bars.rows);
     io.list("parts", bars.parts);
     io("end_texts", bars.endTexts);
+    io("end_patterns", bars.endPatterns);
     io("mark_name", bars.markName);
     io("marks", bars.marks);
     io("starts", bars.starts);

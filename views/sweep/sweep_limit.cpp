@@ -25,6 +25,7 @@ struct SweepLimitText {
 struct SweepLimit {
     double value = 0;
     QString name;
+    QString pattern; ///< see FigureSeries::labelPattern
 };
 
 std::optional<SweepLimit> sweepLimit(const SweepResults& results, const std::string& result) {
@@ -40,9 +41,9 @@ std::optional<SweepLimit> sweepLimit(const SweepResults& results, const std::str
     if (capacities.size() != 1 || capacities.contains(0))
         return std::nullopt;
     const double bytes = *capacities.begin();
-    return SweepLimit{bytes,
-        SweepLimitText::tr("GPU memory: %1")
-            .arg(resultText(WhatIfResult::Memory, results.plan.base, bytes))};
+    const QString pattern = SweepLimitText::tr("GPU memory: %1");
+    return SweepLimit{
+        bytes, pattern.arg(resultText(WhatIfResult::Memory, results.plan.base, bytes)), pattern};
 }
 
 } // namespace
@@ -63,7 +64,8 @@ void addLimitLine(Figure& figure, const SweepResults& results, const std::string
             .line = Qt::DotLine,
             .width = 1.2,
             .points = {{range.left(), y}, {range.right(), y}},
-            .part = FigurePart::Limit});
+            .part = FigurePart::Limit,
+            .labelPattern = limit->pattern});
 }
 
 } // namespace ringside

@@ -5,6 +5,7 @@
 
 #include <algorithm>
 #include <charconv>
+#include <cmath>
 #include <cstdint>
 #include <utility>
 
@@ -203,6 +204,16 @@ std::string withPlainSymbols(std::string_view text) {
     }
     result.erase(result.find_last_not_of(" \t\r\n") + 1);
     return result.erase(0, result.find_first_not_of(" \t\r\n"));
+}
+
+std::optional<NamedUnit> parseUnit(std::string_view symbol) {
+    const std::string name = withPlainSymbols(symbol);
+    auto scale = suffixScale(name, {});
+    if (scale && scale->unit == Unit::BitsPerSecond)
+        scale = dataScale(name, Unit::BitsPerSecond);
+    if (!scale || scale->unit == Unit::None || scale->ambiguity)
+        return std::nullopt;
+    return NamedUnit{scale->unit, double(scale->factor) * std::pow(10.0, scale->exponent)};
 }
 
 ParsedQuantity parseQuantity(std::string_view text, const QuantityFormat& format) {

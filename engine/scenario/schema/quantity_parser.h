@@ -26,6 +26,14 @@ struct ParsedQuantity {
 /// the plain literal.
 ParsedQuantity parseQuantity(std::string_view text, const QuantityFormat& format);
 
+struct NamedUnit {
+    Unit unit = Unit::None;
+    double factor = 0; ///< in seconds, bytes or bits per second
+};
+
+/// The unit of time, size or data rate that "ms", "GiB" or "Mbit/s" names without ambiguity.
+std::optional<NamedUnit> parseUnit(std::string_view symbol);
+
 /// Replaces typographic spaces, dashes and symbols with ASCII, and trims the text.
 std::string withPlainSymbols(std::string_view text);
 
