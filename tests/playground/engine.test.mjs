@@ -5,7 +5,7 @@ import { Buffer } from 'node:buffer';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { after, before, test } from 'node:test';
-import { inflateRawSync } from 'node:zlib';
+import { inflateSync } from 'node:zlib';
 import { Tab, cli, launch, scratch } from './browser.mjs';
 
 let browser;
@@ -25,8 +25,8 @@ test('the answers that the page starts with are those of its engine', async () =
 
 /** The data block of an exported page. */
 function exportedData(file) {
-  const packed = /id="ringside-rounds">\d+ ([^<]*)/.exec(readFileSync(join(scratch, file), 'utf8'))[1];
-  return JSON.parse(inflateRawSync(Buffer.from(packed, 'base64')), (key, value) => (Object.is(value, -0) ? 0 : value));
+  const packed = /id="ringside-rounds">([^<]*)/.exec(readFileSync(join(scratch, file), 'utf8'))[1];
+  return JSON.parse(inflateSync(Buffer.from(packed, 'base64')), (key, value) => (Object.is(value, -0) ? 0 : value));
 }
 
 /** Arithmetic on weights rounds differently, and the rest describes the machine. */

@@ -125,8 +125,12 @@ bool Browser::open(const QString& path, const QString& place) {
     call(QStringLiteral("Page.navigate"), {{"url", QUrl::fromLocalFile(path).toString() + place}});
     return QTest::qWaitFor(
         [&] {
-            return value(QStringLiteral("location.protocol + document.readyState")).toString()
-                == QStringLiteral("file:complete");
+            // An exported page starts its player once it has unpacked its data.
+            return value(
+                QStringLiteral(
+                    "location.protocol + document.readyState === 'file:complete' && "
+                    "('ringside' in window || !document.getElementById('ringside-rounds'))"))
+                .toBool();
         },
         patienceMs);
 }

@@ -7,7 +7,6 @@
 
 #include <QCryptographicHash>
 #include <QFile>
-#include <QRegularExpression>
 
 namespace ringside {
 
@@ -45,31 +44,16 @@ std::string styleOf(const PageForm& form) {
     return style;
 }
 
-/// Without type annotations and with tabs for indentation; each saves several kilobytes.
-std::string compactScript(const std::string& script) {
-    static const QRegularExpression annotation(
-        QStringLiteral(R"(^ *(\* @.*|\*   .*|/\*\* @[^*\n]*\*/)\n)"),
-        QRegularExpression::MultilineOption);
-    static const QRegularExpression emptyComment(QStringLiteral(R"( */\*\*\n *\*/\n)"));
-    static const QRegularExpression indent(
-        QStringLiteral(R"((^|\G)  )"), QRegularExpression::MultilineOption);
-    return QString::fromStdString(script)
-        .remove(annotation)
-        .remove(emptyComment)
-        .replace(indent, QStringLiteral("\t"))
-        .toStdString();
-}
-
 std::string scriptOf(const PageForm& form) {
-    std::vector<std::string> parts{"inflate.js", "run.js", "clock.js", "pens.js", "symbols.js",
-        "cards.js", "card_diagrams.js", "messages.js", "scene.js", "stage.js", "timeline.js",
-        "panel.js", "charts.js", "descriptions.js", "stage_card.js", "diagrams.js", "player.js",
-        "controls.js"};
+    std::vector<std::string> parts{"run.js", "clock.js", "pens.js", "symbols.js", "cards.js",
+        "card_diagrams.js", "messages.js", "scene.js", "stage.js", "timeline.js", "panel.js",
+        "charts.js", "descriptions.js", "stage_card.js", "diagrams.js", "player.js", "controls.js"};
     parts.insert(parts.end(), form.scripts.begin(), form.scripts.end());
-    std::string text = "'use strict';\n{\n";
+    std::string text
+        = "'use strict';\n" + resource("page_data.js") + "readPageData().then(page => {\n";
     for (const std::string& part : parts)
-        text += compactScript(resource(part));
-    return text + "}\n";
+        text += resource(part);
+    return text + "});\n";
 }
 
 std::string licenceText() {

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Lessons as web pages: how large they are, that a stranger's text stays text, and one that is
 // taken by keys alone, handed in and graded.
-#include "engine/data/gzip.h"
 #include "engine/lesson/grading.h"
 #include "engine/lesson/lesson_files.h"
 #include "tests/lesson/lesson_rows.h"
@@ -34,16 +33,13 @@ Lesson named(std::string_view name) {
     return readBuiltInLesson(*std::ranges::find(builtInLessons(), name, &BuiltInLesson::name));
 }
 
-/// The page stores its data as a size and a raw deflate stream.
+/// The page stores its data as a zlib stream.
 nlohmann::json dataOf(const std::string& page) {
     const std::size_t begin = page.find('>', page.find("id=\"ringside-rounds\"")) + 1;
-    const QByteArrayList packed
-        = QByteArray::fromStdString(page.substr(begin, page.find('<', begin) - begin)).split(' ');
-    const QByteArray gzip
-        = QByteArray::fromHex("1f8b0800000000000003") + QByteArray::fromBase64(packed.last());
-    const std::vector<std::uint8_t> bytes(gzip.begin(), gzip.end());
-    const std::vector<std::uint8_t> json = inflateStart(bytes, "page", packed.first().toUInt());
-    return nlohmann::json::parse(std::string(json.begin(), json.end()));
+    const QByteArray packed = QByteArray::fromBase64(
+        QByteArray::fromStdString(page.substr(begin, page.find('<', begin) - begin)));
+    const QByteArray expectedSize = QByteArray::fromHex("00400000");
+    return nlohmann::json::parse(qUncompress(expectedSize + packed).toStdString());
 }
 
 /// The results of all tries: one row per value of the first control.
