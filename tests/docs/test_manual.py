@@ -216,11 +216,6 @@ class Manual(unittest.TestCase):
                            self.outputs.text("guide/figures.md"))
         self.assertEqual(sorted(pairs), sorted((chart, chart) for chart in charts))
 
-    def test_moved_pages_and_sections_exist(self):
-        for link in json.loads((DOCS / "moved.json").read_text()).values():
-            page, _, anchor = link.partition("#")
-            self.assertIn(anchor, anchors(DOCS / page) | {""}, link)
-
     def test_the_examples_in_the_help_succeed(self):
         """Except those that wait for other machines, calibrate or need PyTorch."""
         def examples(path=""):

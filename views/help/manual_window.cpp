@@ -4,10 +4,7 @@
 #include "views/widgets/screen_room.h"
 
 #include <QDesktopServices>
-#include <QFile>
 #include <QHBoxLayout>
-#include <QJsonDocument>
-#include <QJsonObject>
 #include <QLineEdit>
 #include <QPushButton>
 #include <QRegularExpression>
@@ -20,25 +17,6 @@ namespace ringside {
 
 namespace {
 
-/// Where a page or section of an earlier manual is now. Other links stay as they are.
-QUrl currentManualLink(const QUrl& link) {
-    static const QJsonObject moved = [] {
-        QFile file(QStringLiteral(":/ringside/docs/moved.json"));
-        return file.open(QIODevice::ReadOnly) ? QJsonDocument::fromJson(file.readAll()).object()
-                                              : QJsonObject();
-    }();
-    const QString root = QStringLiteral("qrc:/ringside/docs/"), old = link.toString().remove(root);
-    if (moved.contains(old))
-        return {root + moved.value(old).toString()};
-    const QString page = old.section(u'#', 0, 0);
-    if (!moved.contains(page))
-        return link;
-    QUrl target(root + moved.value(page).toString());
-    if (link.hasFragment())
-        target.setFragment(link.fragment());
-    return target;
-}
-
 /// Loads only built-in resources.
 class ManualBrowser : public QTextBrowser {
 public:
@@ -50,7 +28,7 @@ public:
             if (link.scheme() == QLatin1String("https"))
                 QDesktopServices::openUrl(link);
             else
-                setSource(currentManualLink(source().resolved(link)));
+                setSource(source().resolved(link));
         });
     }
 
@@ -141,8 +119,7 @@ ManualWindow::ManualWindow(QWidget* parent)
 }
 
 void ManualWindow::showPage(const QString& page) {
-    findChild<QTextBrowser*>()->setSource(
-        currentManualLink(QUrl(QStringLiteral("qrc:/ringside/docs/") + page)));
+    findChild<QTextBrowser*>()->setSource(QUrl(QStringLiteral("qrc:/ringside/docs/") + page));
 }
 
 } // namespace ringside

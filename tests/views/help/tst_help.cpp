@@ -79,16 +79,6 @@ private slots:
         QTRY_COMPARE(browser->cursorForPosition({30, 5}).block().text(), "Link presets");
     }
 
-    void linksOfAnEarlierManualStillWork() {
-        ManualWindow window;
-        window.show();
-        auto* browser = window.findChild<QTextBrowser*>();
-        window.showPage("guide/gui.md#the-price");
-        QTRY_COMPARE(browser->cursorForPosition({30, 5}).block().text(), "The price");
-        emit browser->anchorClicked(QUrl("../guide/weights.md"));
-        QVERIFY(browser->toPlainText().contains("load_state_dict"));
-    }
-
     void aPaintedThingIsAskedAtThePoint() {
         TwoThings things;
         things.resize(200, 50);
