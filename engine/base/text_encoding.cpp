@@ -52,23 +52,7 @@ bool isLatinScript(std::string_view bytes) {
     return std::ranges::count(latin, std::string_view(uchardet_get_charset(detector.get()))) > 0;
 }
 
-std::string detectEncoding(std::string_view bytes) {
-    using namespace std::string_view_literals;
-    constexpr std::pair<std::string_view, const char*> marks[]{{"\xFF\xFE\0\0"sv, "UTF-32LE"},
-        {"\0\0\xFE\xFF"sv, "UTF-32BE"}, {"\xFF\xFE"sv, "UTF-16LE"}, {"\xFE\xFF"sv, "UTF-16BE"},
-        {utf8Bom, "UTF-8"}};
-    for (const auto& [mark, name] : marks)
-        if (bytes.starts_with(mark))
-            return name;
-    constexpr std::size_t contextBytes = 1 << 10, sampleBytes = 1 << 18;
-    const std::size_t invalid = findInvalidUtf8(bytes);
-    return invalid != bytes.npos
-            && isLatinScript(bytes.substr(invalid - std::min(invalid, contextBytes), sampleBytes))
-        ? "Windows-1252"
-        : "UTF-8";
-}
-
-DecodedText convertToUtf8(std::string& bytes, const std::string& encoding) {
+DecodedText convertToUtf8(std::string_view bytes, const std::string& encoding) {
     iconv_t opened = iconv_open("UTF-8", encoding.c_str());
     if (reinterpret_cast<std::intptr_t>(opened) == -1)
         throw FileError(
@@ -80,7 +64,7 @@ DecodedText convertToUtf8(std::string& bytes, const std::string& encoding) {
                                                             : 1;
     DecodedText result{{}, encoding};
     std::string& text = result.text;
-    char* input = bytes.data();
+    char* input = const_cast<char*>(bytes.data()); // iconv only reads it
     std::array<char, 16384> buffer{};
     for (std::size_t left = bytes.size(); left > 0;) {
         char* output = buffer.data();
@@ -98,6 +82,33 @@ DecodedText convertToUtf8(std::string& bytes, const std::string& encoding) {
         }
     }
     return result;
+}
+
+/// uchardet takes a few Japanese words for Latin script. In Windows-1252, the first byte of their
+/// characters is mostly punctuation, which seldom precedes another non-ASCII character.
+bool isShiftJis(std::string_view bytes) {
+    const auto isPair = [](unsigned char lead, unsigned char trail) {
+        return lead > 0x80 && lead < 0xA0 && trail >= 0x80;
+    };
+    return std::ranges::adjacent_find(bytes, isPair) != bytes.end()
+        && convertToUtf8(bytes, "CP932").invalidLine == 0;
+}
+
+std::string detectEncoding(std::string_view bytes) {
+    using namespace std::string_view_literals;
+    constexpr std::pair<std::string_view, const char*> marks[]{{"\xFF\xFE\0\0"sv, "UTF-32LE"},
+        {"\0\0\xFE\xFF"sv, "UTF-32BE"}, {"\xFF\xFE"sv, "UTF-16LE"}, {"\xFE\xFF"sv, "UTF-16BE"},
+        {utf8Bom, "UTF-8"}};
+    for (const auto& [mark, name] : marks)
+        if (bytes.starts_with(mark))
+            return name;
+    constexpr std::size_t contextBytes = 1 << 10, sampleBytes = 1 << 18;
+    const std::size_t invalid = findInvalidUtf8(bytes);
+    return invalid != bytes.npos
+            && isLatinScript(bytes.substr(invalid - std::min(invalid, contextBytes), sampleBytes))
+            && !isShiftJis(bytes)
+        ? "Windows-1252"
+        : "UTF-8";
 }
 
 std::string mapUnicode(std::string_view text, int options) {

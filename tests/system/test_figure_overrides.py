@@ -48,8 +48,6 @@ class Axes(FigureCase):
         self.assertNotIn("images/s", self.texts("d.svg"))
         self.cli("export a.svg --to a.csv")
         self.assertIn("16", [row["Workers"] for row in self.rows("a.csv")])
-        self.cli("export a.svg --y-title Memory(GB) --to b.svg")
-        self.assertIn("GPU memory: 85.9 GB", [" ".join(text.split()) for text in self.texts("b.svg")])
 
     def test_ticks_follow_the_unit_of_the_title(self) -> None:
         self.cli(SCALING)
@@ -200,6 +198,8 @@ class Sweeps(FigureCase):
         self.assertIn("GPU memory: 80 GiB", [" ".join(text.split()) for text in self.texts("a.svg")])
         self.assertIn("lower end of the estimate", caption)
         self.assertNotIn("deal", caption)
+        self.cli("export a.svg --y-title Memory(GB) --to b.svg")
+        self.assertIn("GPU memory: 85.9 GB", [" ".join(text.split()) for text in self.texts("b.svg")])
 
 
 class Files(Case):

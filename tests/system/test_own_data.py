@@ -69,8 +69,9 @@ class OwnDataTest(unittest.TestCase):
     def test_a_path_that_is_not_utf_8_is_refused_with_the_remedy(self):
         name = os.fsdecode(b"b\xe4ume.csv")
         Path(name).write_text(table())
-        for typed in (name, "b\ufffdume.csv"):  # the second as the GUI passes it on
-            self.assertIn("not valid UTF-8. Rename", self.call("run", typed, code=3).stderr)
+        self.assertIn("not valid UTF-8. Rename", self.call("run", name, code=3).stderr)
+        stored = ["--set", "data.source=csv", "--set", "data.path=b\ufffdume.csv"]  # as JSON has it
+        self.assertIn("not valid UTF-8. Rename", self.call("run", "first-run", *stored, code=3).stderr)
 
     def write_encoded(self, encoding, column, classes):
         rows = (f"{row % 2 * 5 + row / 50};{classes[row % 2]}\r\n" for row in range(20))
@@ -78,7 +79,8 @@ class OwnDataTest(unittest.TestCase):
 
     def test_western_tables_from_excel_need_no_option(self):
         for column, classes in [("Länge", ["a", "b"]), ("Preis €", ["a", "b"]), ("m²", ["a", "b"]),
-                                ("x", ["grün", "rot"]), ("durée", ["hiver", "été"]), ("x", ["Blåbær", "Rød"])]:
+                                ("x", ["grün", "rot"]), ("durée", ["hiver", "été"]), ("x", ["Blåbær", "Rød"]),
+                                ("x", ["hiver", "l’été"])]:
             self.write_encoded("cp1252", column, classes)
             report = self.call("simulate", "t.csv", *SHORT).stderr
             for text in (*classes, column if column != "x" else "", "read as Windows-1252"):

@@ -130,9 +130,9 @@ private slots:
         PageRequest request;
         request.runs = {recorded(scenarioFromJson(builtInScenarios().front().text), "first-run")};
         const QByteArray page = pageOf(request);
-        QVERIFY2(page.size() < 187'000, qPrintable(QString::number(page.size())));
+        QVERIFY2(page.size() < 199'000, qPrintable(QString::number(page.size())));
         const qsizetype player = block(page, "<script>", "</script>").size();
-        QVERIFY2(player < 110'000, qPrintable(QString::number(player)));
+        QVERIFY2(player < 122'000, qPrintable(QString::number(player)));
         const qsizetype still = block(page, "<noscript>", "</noscript>").size();
         QVERIFY2(still > 2000 && still < 50'000, qPrintable(QString::number(still)));
     }

@@ -5,7 +5,7 @@
 
 namespace ringside {
 
-/// The unpacked size, a space, and raw deflate in base64.
+/// A zlib stream in Base64.
 std::string packedText(const std::string& data);
 
 } // namespace ringside
