@@ -2,7 +2,6 @@
 // Lists the engine's English texts that the window translates, as lupdate reads them: the engine
 // itself knows nothing of translations. Run by the target update-translations.
 #include "engine/catalog/catalog.h"
-#include "engine/import/import_note.h"
 #include "engine/results/metric_table.h"
 #include "engine/results/run_verdict.h"
 #include "engine/scenario/adaptation/adaptation.h"
@@ -23,8 +22,6 @@
 #include <filesystem>
 #include <fstream>
 #include <iostream>
-#include <iterator>
-#include <regex>
 #include <set>
 #include <string>
 
@@ -38,46 +35,6 @@ void write(const char* context, Texts texts) {
     texts.erase("");
     for (const std::string& text : texts) // JSON quotes a text as C++ does
         std::cout << "QT_TRANSLATE_NOOP(\"" << context << "\", " << nlohmann::json(text) << ")\n";
-}
-
-/// What the models say of their terms stands beside the terms: all literals there that read like
-/// words, whole ones.
-Texts wordsOfModels(const std::filesystem::path& folder) {
-    const std::regex remark("//[^\n]*"), seam(R"("\s*")"),
-        words("^\"[^ ].*[a-z]{2},? [a-z]{2}.*[^ ]\"$"),
-        literal(R"re("(?:[^"\\\n]|\\.)*"(?:\s*"(?:[^"\\\n]|\\.)*")*)re");
-    Texts texts;
-    for (const auto& entry : std::filesystem::directory_iterator(folder)) {
-        const auto name = entry.path().filename();
-        if ((entry.path().extension() != ".cpp" && name != "formula_table.h")
-            || name == "units.cpp")
-            continue; // these say nothing of terms
-        std::ifstream file(entry.path());
-        const std::string source
-            = std::regex_replace(std::string(std::istreambuf_iterator(file), {}), remark, "");
-        for (std::sregex_iterator found(source.begin(), source.end(), literal), end; found != end;
-             ++found)
-            if (const std::string text = std::regex_replace(found->str(), seam, "");
-                std::regex_match(text, words))
-                texts.insert(nlohmann::json::parse(text));
-    }
-    return texts;
-}
-
-/// The patterns that the files of a folder pass to TextLanguage::phrase().
-Texts phrasesIn(const std::filesystem::path& folder) {
-    const std::regex call(R"re(\bphrase\(\s*("[^"]*"(?:\s*"[^"]*")*))re"), seam(R"("\s*")");
-    Texts texts;
-    for (const auto& entry : std::filesystem::recursive_directory_iterator(folder)) {
-        if (entry.path().extension() != ".cpp")
-            continue;
-        std::ifstream file(entry.path());
-        const auto source = std::string(std::istreambuf_iterator(file), {});
-        for (std::sregex_iterator found(source.begin(), source.end(), call), end; found != end;
-             ++found)
-            texts.insert(nlohmann::json::parse(std::regex_replace(found->str(1), seam, "")));
-    }
-    return texts;
 }
 
 } // namespace
@@ -133,10 +90,7 @@ int main(int, char** arguments) {
     for (int issue = 0; issue < int(TableIssue::Count); ++issue)
         tableNotes.insert(messagePattern(TableIssue(issue)));
     write("TableNote", tableNotes);
-    Texts importNotes;
-    for (int issue = 0; issue < int(ImportIssue::Count); ++issue)
-        importNotes.insert(messagePattern(ImportIssue(issue)));
-    write("ImportNote", importNotes);
+    
     write("RunVerdict", Texts(verdictPatterns().begin(), verdictPatterns().end()));
     const auto terms = nlohmann::json::parse(
         std::ifstream(std::filesystem::path(arguments[1]) / "resources/glossary.json"));
@@ -145,6 +99,5 @@ int main(int, char** arguments) {
         glossary.insert(definition.get<std::string>());
     }
     write("Glossary", glossary);
-    write("Engine", phrasesIn(std::filesystem::path(arguments[1]) / "engine"));
-    write("Theory", wordsOfModels(std::filesystem::path(arguments[1]) / "engine/theory"));
+    
 }

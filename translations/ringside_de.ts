@@ -297,13 +297,6 @@
         <source>overlap across steps</source>
         <translation>Überlappung über Schritte</translation>
     </message>
-    <message numerus="yes">
-        <source>%n rack(s)</source>
-        <translation>
-            <numerusform>%n Rack</numerusform>
-            <numerusform>%n Racks</numerusform>
-        </translation>
-    </message>
     <message>
         <source>late gradients add up</source>
         <translation>verspätete addieren</translation>
@@ -320,37 +313,9 @@
         <source>quorum of %1</source>
         <translation>Quorum von %1</translation>
     </message>
-    <message numerus="yes">
-        <source>%n replica(s)</source>
-        <translation>
-            <numerusform>%n Replikat</numerusform>
-            <numerusform>%n Replikate</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n server(s)</source>
-        <translation>
-            <numerusform>%n Server</numerusform>
-            <numerusform>%n Server</numerusform>
-        </translation>
-    </message>
     <message>
         <source>ZeRO stage %1</source>
         <translation>ZeRO-Stufe %1</translation>
-    </message>
-    <message numerus="yes">
-        <source>period of %n step(s)</source>
-        <translation>
-            <numerusform>Periode von %n Schritt</numerusform>
-            <numerusform>Periode von %n Schritten</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n micro-batch(es)</source>
-        <translation>
-            <numerusform>%n Mikro-Batch</numerusform>
-            <numerusform>%n Mikro-Batches</numerusform>
-        </translation>
     </message>
     <message>
         <source>ring graph</source>
@@ -359,6 +324,46 @@
     <message>
         <source>gradient push</source>
         <translation>Gradient Push</translation>
+    </message>
+    <message>
+        <source>%n rack</source>
+        <translation>%n Rack</translation>
+    </message>
+    <message>
+        <source>%n racks</source>
+        <translation>%n Racks</translation>
+    </message>
+    <message>
+        <source>%n replica</source>
+        <translation>%n Replikat</translation>
+    </message>
+    <message>
+        <source>%n replicas</source>
+        <translation>%n Replikate</translation>
+    </message>
+    <message>
+        <source>%n server</source>
+        <translation>%n Server</translation>
+    </message>
+    <message>
+        <source>%n servers</source>
+        <translation>%n Server</translation>
+    </message>
+    <message>
+        <source>period of %n step</source>
+        <translation>Periode von %n Schritt</translation>
+    </message>
+    <message>
+        <source>period of %n steps</source>
+        <translation>Periode von %n Schritten</translation>
+    </message>
+    <message>
+        <source>%n micro-batch</source>
+        <translation>%n Mikro-Batch</translation>
+    </message>
+    <message>
+        <source>%n micro-batches</source>
+        <translation>%n Mikro-Batches</translation>
     </message>
 </context>
 <context>
@@ -1610,13 +1615,6 @@
         <source>random slowdowns by a factor of %L1</source>
         <translation>zufällige Verlangsamungen um den Faktor %L1</translation>
     </message>
-    <message numerus="yes">
-        <source>%n random worker(s) delayed by %1</source>
-        <translation>
-            <numerusform>%n zufälliger Worker um %1 verzögert</numerusform>
-            <numerusform>%n zufällige Worker um %1 verzögert</numerusform>
-        </translation>
-    </message>
     <message>
         <source>%1 racks, %2</source>
         <translation>%1 Racks, %2</translation>
@@ -1656,6 +1654,14 @@
     <message>
         <source>%1 (%2 accumulation steps)</source>
         <translation>%1 (%2 Akkumulationsschritte)</translation>
+    </message>
+    <message>
+        <source>%n random worker delayed by %1</source>
+        <translation>%n zufälliger Worker um %1 verzögert</translation>
+    </message>
+    <message>
+        <source>%n random workers delayed by %1</source>
+        <translation>%n zufällige Worker um %1 verzögert</translation>
     </message>
 </context>
 <context>
@@ -4064,6 +4070,2230 @@
         <source>These times were not validated for this GPU.</source>
         <translation>Diese Zeiten wurden für diese GPU nicht validiert.</translation>
     </message>
+    <message>
+        <source>%1 is damaged: in table %2, row %3</source>
+        <translation>%1 ist beschädigt: in Tabelle %2, Zeile %3</translation>
+    </message>
+    <message>
+        <source>%1 could not be written: it is a folder, not a regular file.</source>
+        <translation>%1 konnte nicht geschrieben werden: Es ist ein Ordner, keine gewöhnliche Datei.</translation>
+    </message>
+    <message>
+        <source>%1 could not be written: it is not a regular file.</source>
+        <translation>%1 konnte nicht geschrieben werden: Es ist keine gewöhnliche Datei.</translation>
+    </message>
+    <message>
+        <source>%1 could not be written: %2.</source>
+        <translation>%1 konnte nicht geschrieben werden: %2.</translation>
+    </message>
+    <message>
+        <source>must be %1, got %2</source>
+        <translation>muss %1 sein, nicht %2</translation>
+    </message>
+    <message>
+        <source>must be at most %1 bytes long, got %2</source>
+        <translation>darf höchstens %1 Bytes lang sein, nicht %2</translation>
+    </message>
+    <message>
+        <source>must not contain a zero byte</source>
+        <translation>darf kein Nullbyte enthalten</translation>
+    </message>
+    <message>
+        <source>must be one line without control characters</source>
+        <translation>muss eine Zeile ohne Steuerzeichen sein</translation>
+    </message>
+    <message>
+        <source>The run file %1 could not be created: the disk is full.</source>
+        <translation>Die Laufdatei %1 konnte nicht angelegt werden: Der Datenträger ist voll.</translation>
+    </message>
+    <message>
+        <source>must be an object in braces%1, got %2</source>
+        <translation>muss ein Objekt in geschweiften Klammern sein%1, ist aber %2</translation>
+    </message>
+    <message>
+        <source>must be a number, got %1</source>
+        <translation>muss eine Zahl sein, ist aber %1</translation>
+    </message>
+    <message>
+        <source>must be true or false, got %1</source>
+        <translation>muss true oder false sein, nicht %1</translation>
+    </message>
+    <message>
+        <source>must be a quoted string, got %1</source>
+        <translation>muss ein Text in Anführungszeichen sein, ist aber %1</translation>
+    </message>
+    <message>
+        <source>must be a whole number from 0 to 18446744073709551615, got %1</source>
+        <translation>muss eine ganze Zahl von 0 bis 18446744073709551615 sein, nicht %1</translation>
+    </message>
+    <message>
+        <source>must be %1 in brackets, such as %2, got %3</source>
+        <translation>muss %1 in eckigen Klammern sein, etwa %2, ist aber %3</translation>
+    </message>
+    <message>
+        <source>a list of numbers</source>
+        <translation>eine Liste von Zahlen</translation>
+    </message>
+    <message>
+        <source>must be a number, as in %1, got %2</source>
+        <translation>muss eine Zahl sein wie in %1, ist aber %2</translation>
+    </message>
+    <message>
+        <source>must be a whole number, got %1</source>
+        <translation>muss eine ganze Zahl sein, ist aber %1</translation>
+    </message>
+    <message>
+        <source>; did you mean %1?</source>
+        <translation>; meinten Sie %1?</translation>
+    </message>
+    <message>
+        <source>%1 is not available in this version; available: %2</source>
+        <translation>%1 gibt es in dieser Version nicht; möglich: %2</translation>
+    </message>
+    <message>
+        <source>%1 is not known%2 Available: %3</source>
+        <translation>%1 ist unbekannt%2 Möglich: %3</translation>
+    </message>
+    <message>
+        <source>is not a known field; the closest is &quot;%1&quot;</source>
+        <translation>ist kein bekanntes Feld; am ähnlichsten ist „%1“</translation>
+    </message>
+    <message>
+        <source>Cannot show one of this lesson&apos;s runs because that run completed no steps.</source>
+        <translation>Ein Lauf dieser Lektion lässt sich nicht zeigen, weil er keinen Schritt abgeschlossen hat.</translation>
+    </message>
+    <message>
+        <source>%1 contains no finished run yet.</source>
+        <translation>%1 enthält noch keinen abgeschlossenen Lauf.</translation>
+    </message>
+    <message>
+        <source>%1 already exists. A report needs a new folder; choose another name.</source>
+        <translation>%1 gibt es schon. Ein Bericht braucht einen neuen Ordner; wählen Sie einen anderen Namen.</translation>
+    </message>
+    <message>
+        <source>The folder %1 cannot be created.</source>
+        <translation>Der Ordner %1 lässt sich nicht anlegen.</translation>
+    </message>
+    <message>
+        <source>%1 cannot be written: %2.</source>
+        <translation>%1 lässt sich nicht schreiben: %2.</translation>
+    </message>
+    <message>
+        <source>%1 cannot be written.</source>
+        <translation>%1 lässt sich nicht schreiben.</translation>
+    </message>
+    <message>
+        <source>%1 is truncated: %2 of %3 bytes are present.</source>
+        <translation>%1 ist unvollständig: Nur %2 von %3 Bytes sind vorhanden.</translation>
+    </message>
+    <message>
+        <source>%1 is a database of another program, not a run file.</source>
+        <translation>%1 ist die Datenbank eines anderen Programms, keine Laufdatei.</translation>
+    </message>
+    <message>
+        <source>%1 was written by a newer Ringside (its file version is %2, but this Ringside reads only up to version %3).</source>
+        <translation>%1 stammt von einem neueren Ringside (Dateiversion %2; dieses Ringside liest nur bis Version %3).</translation>
+    </message>
+    <message>
+        <source>%1 is damaged: its file version is %2.</source>
+        <translation>%1 ist beschädigt: Die Dateiversion ist %2.</translation>
+    </message>
+    <message>
+        <source>no temporary folder could be created: %1</source>
+        <translation>es ließ sich kein temporärer Ordner anlegen: %1</translation>
+    </message>
+    <message>
+        <source>copying failed: %1</source>
+        <translation>das Kopieren ist fehlgeschlagen: %1</translation>
+    </message>
+    <message>
+        <source>it changes too fast; open it on the machine that writes it, or after the run</source>
+        <translation>die Datei ändert sich zu schnell; öffnen Sie sie auf dem Rechner, der sie schreibt, oder nach dem Lauf</translation>
+    </message>
+    <message>
+        <source>The saved settings are damaged.</source>
+        <translation>Die gespeicherten Einstellungen sind beschädigt.</translation>
+    </message>
+    <message>
+        <source>each worker accumulates the gradients of several mini-batches per step</source>
+        <translation>jeder Worker akkumuliert pro Schritt die Gradienten mehrerer Mini-Batches</translation>
+    </message>
+    <message>
+        <source>each worker computes one mini-batch per step</source>
+        <translation>jeder Worker rechnet pro Schritt einen Mini-Batch</translation>
+    </message>
+    <message>
+        <source>The data in %1 has changed since this sweep started, so further runs would not be comparable. Restore the data, or start a new sweep in another folder.</source>
+        <translation>Die Daten in %1 haben sich seit dem Start dieses Sweeps geändert; weitere Läufe wären nicht vergleichbar. Stellen Sie die Daten wieder her oder starten Sie einen neuen Sweep in einem anderen Ordner.</translation>
+    </message>
+    <message>
+        <source>%1 exists already; add --resume to continue that sweep, or choose another folder.</source>
+        <translation>%1 gibt es schon; setzen Sie diesen Sweep fort oder wählen Sie einen anderen Ordner.</translation>
+    </message>
+    <message>
+        <source>it is a symbolic link, not a regular file</source>
+        <translation>Es ist ein symbolischer Link, keine gewöhnliche Datei</translation>
+    </message>
+    <message>
+        <source>%1 is being written by another sweep; wait for it to finish.</source>
+        <translation>%1 wird gerade von einem anderen Sweep geschrieben; warten Sie, bis er fertig ist.</translation>
+    </message>
+    <message>
+        <source>the table %1 has different columns than expected: it was written by another sweep or Ringside version</source>
+        <translation>Die Tabelle %1 hat andere Spalten als erwartet: Sie stammt von einem anderen Sweep oder einer anderen Ringside-Version</translation>
+    </message>
+    <message>
+        <source>%1, row %2: not a valid sweep row.</source>
+        <translation>%1, Zeile %2: keine gültige Zeile eines Sweeps.</translation>
+    </message>
+    <message>
+        <source>No layout of %1 workers has a global batch of %2: the replicas must divide it, into at most 4,096 micro-batches of at most 32 sequences each.</source>
+        <translation>Kein Layout mit %1 Workern hat einen globalen Batch von %2: Er muss sich auf die Replikate aufteilen lassen, in höchstens 4.096 Mikro-Batches mit je höchstens 32 Sequenzen.</translation>
+    </message>
+    <message>
+        <source>%1 cannot be read: %2.</source>
+        <translation>%1 kann nicht gelesen werden: %2.</translation>
+    </message>
+    <message>
+        <source>a folder</source>
+        <translation>ein Ordner</translation>
+    </message>
+    <message>
+        <source>a pipe</source>
+        <translation>eine Pipe</translation>
+    </message>
+    <message>
+        <source>a socket</source>
+        <translation>ein Socket</translation>
+    </message>
+    <message>
+        <source>a device</source>
+        <translation>ein Gerät</translation>
+    </message>
+    <message>
+        <source>it is %1, not a regular file</source>
+        <translation>Es ist %1, keine gewöhnliche Datei</translation>
+    </message>
+    <message>
+        <source>overwrite the input data %1</source>
+        <translation>die Eingabedaten %1 überschreiben</translation>
+    </message>
+    <message>
+        <source>overwrite the run file %1</source>
+        <translation>die Laufdatei %1 überschreiben</translation>
+    </message>
+    <message>
+        <source>overwrite the input file %1</source>
+        <translation>die Eingabedatei %1 überschreiben</translation>
+    </message>
+    <message>
+        <source>overwrite a run file</source>
+        <translation>eine Laufdatei überschreiben</translation>
+    </message>
+    <message>
+        <source>damage the run file %1</source>
+        <translation>die Laufdatei %1 beschädigen</translation>
+    </message>
+    <message>
+        <source>use the extension .ringside, which is reserved for run files</source>
+        <translation>die Endung .ringside verwenden, die Laufdateien vorbehalten ist</translation>
+    </message>
+    <message>
+        <source>overwrite a file of a sweep</source>
+        <translation>eine Datei eines Sweeps überschreiben</translation>
+    </message>
+    <message>
+        <source>take the name of a sweep&apos;s file</source>
+        <translation>den Namen einer Datei eines Sweeps belegen</translation>
+    </message>
+    <message>
+        <source>Writing %1 would %2; choose another name.</source>
+        <translation>Das Schreiben von %1 würde %2; wählen Sie einen anderen Namen.</translation>
+    </message>
+    <message>
+        <source>is %1 in this scenario but %2 in the calibration; the two values must match</source>
+        <translation>ist in diesem Szenario %1, in der Kalibrierung aber %2; beide Werte müssen übereinstimmen</translation>
+    </message>
+    <message>
+        <source>%1 contains no calibration: its compute times were set in the scenario, not measured.</source>
+        <translation>%1 enthält keine Kalibrierung: Die Rechenzeiten wurden im Szenario vorgegeben, nicht gemessen.</translation>
+    </message>
+    <message>
+        <source>%1 is damaged: its calibrated compute time is out of range.</source>
+        <translation>%1 ist beschädigt: Die kalibrierte Rechenzeit liegt außerhalb des gültigen Bereichs.</translation>
+    </message>
+    <message>
+        <source>%1 contains no calibration: the run ended before the compute time was measured.</source>
+        <translation>%1 enthält keine Kalibrierung: Der Lauf endete, bevor die Rechenzeit gemessen war.</translation>
+    </message>
+    <message>
+        <source>%1 contains no calibration: a run without emulation on one computer measures none. Use ringside-cli calibrate.</source>
+        <translation>%1 enthält keine Kalibrierung: Ein Lauf ohne Emulation auf einem einzigen Rechner misst keine. Verwenden Sie ringside-cli calibrate.</translation>
+    </message>
+    <message>
+        <source>%1 is damaged</source>
+        <translation>%1 ist beschädigt</translation>
+    </message>
+    <message>
+        <source>%1 is neither a run file nor a calibration file.</source>
+        <translation>%1 ist weder eine Laufdatei noch eine Kalibrierungsdatei.</translation>
+    </message>
+    <message>
+        <source>%1 is damaged: %2</source>
+        <translation>%1 ist beschädigt: %2</translation>
+    </message>
+    <message>
+        <source>%1 contains no training steps to explain.</source>
+        <translation>%1 enthält keine Trainingsschritte, die sich erklären ließen.</translation>
+    </message>
+    <message>
+        <source>%1 is a simulated run, so it has no measurements to compare with the prediction.</source>
+        <translation>%1 ist ein simulierter Lauf und hat daher keine Messwerte für den Vergleich mit der Vorhersage.</translation>
+    </message>
+    <message>
+        <source>is required, because the prediction needs an independent measurement of the compute time. Create a calibration with ringside-cli calibrate, or run the same model and batch size with --set cluster.workers=1</source>
+        <translation>Die Vorhersage braucht eine unabhängige Messung der Rechenzeit. Kalibrieren Sie diesen Rechner oder starten Sie dasselbe Modell mit derselben Batchgröße auf einem Worker</translation>
+    </message>
+    <message>
+        <source>refused: %1</source>
+        <translation>Abgelehnt: %1</translation>
+    </message>
+    <message>
+        <source>This run was disturbed, so its time says nothing about the model. Measure again.</source>
+        <translation>Dieser Lauf wurde gestört, daher sagt seine Zeit nichts über das Modell. Messen Sie erneut.</translation>
+    </message>
+    <message>
+        <source>%1 has no prediction to compare with, because of a fault during the run, such as a frozen or dead node.</source>
+        <translation>Für %1 gibt es keine Vorhersage, weil im Lauf eine Störung auftrat, etwa ein eingefrorener oder ausgefallener Knoten.</translation>
+    </message>
+    <message>
+        <source>%1 contains no step that all workers have finished.</source>
+        <translation>%1 enthält keinen Schritt, den alle Worker abgeschlossen haben.</translation>
+    </message>
+    <message>
+        <source>DDP job with %1 ranks (%2). Steps used: %3. Gradient as sent: %4. Buckets: %5.</source>
+        <translation>DDP-Job mit %1 Ranks (%2). Verwendete Schritte: %3. Gesendeter Gradient: %4. Buckets: %5.</translation>
+    </message>
+    <message>
+        <source>Job with %1 ranks (%2). Steps used: %3. Allreduced per step: %4. Allreduces: %5.</source>
+        <translation>Job mit %1 Ranks (%2). Verwendete Schritte: %3. Allreduce-Volumen pro Schritt: %4. Allreduces: %5.</translation>
+    </message>
+    <message>
+        <source>Step time: measured %1, replayed %2 (error %3).</source>
+        <translation>Schrittzeit: gemessen %1, simuliert %2 (Abweichung %3).</translation>
+    </message>
+    <message>
+        <source>Allreduce times from %1 for %2 workers, from %3 to %4 (sizes: %5).</source>
+        <translation>Allreduce-Zeiten aus %1 für %2 Worker, von %3 bis %4 (Größen: %5).</translation>
+    </message>
+    <message>
+        <source>%1: %2 parameters in %3 layers.</source>
+        <translation>%1: %2 Parameter in %3 Schichten.</translation>
+    </message>
+    <message>
+        <source>All links have %1, fitted to the allreduce times in these traces. A latency of %2 is assumed.</source>
+        <translation>Alle Links haben %1, angepasst an die Allreduce-Zeiten dieser Traces. Als Latenz werden %2 angenommen.</translation>
+    </message>
+    <message>
+        <source>Architectures without a ring allreduce use %1 and a latency of %2, fitted to all rows (largest error: %3).</source>
+        <translation>Architekturen ohne Ring-Allreduce verwenden %1 und eine Latenz von %2, angepasst an alle Zeilen (größter Fehler: %3).</translation>
+    </message>
+    <message>
+        <source>The measured sizes cannot separate latency from bandwidth, so both are rough estimates. Measure small and large sizes.</source>
+        <translation>Die gemessenen Größen trennen Latenz und Bandbreite nicht; beide sind nur grob geschätzt. Messen Sie kleine und große Nachrichten.</translation>
+    </message>
+    <message>
+        <source>Ring allreduces take their times from the table, so bandwidth and latency do not affect them.</source>
+        <translation>Die Zeiten des Ring-Allreduce stammen aus der Tabelle; Bandbreite und Latenz wirken sich darauf nicht aus.</translation>
+    </message>
+    <message>
+        <source>The workload is a placeholder: a gradient of %1 and %2 of computation per step.</source>
+        <translation>Der Workload ist ein Platzhalter: ein Gradient von %1 und %2 Rechenzeit pro Schritt.</translation>
+    </message>
+    <message>
+        <source>The batch size, %1 per worker, was inferred from the first layer&apos;s input.</source>
+        <translation>Die Batchgröße, %1 pro Worker, wurde aus der Eingabe der ersten Schicht abgeleitet.</translation>
+    </message>
+    <message>
+        <source>A batch size of %1 per worker is assumed from the first layer&apos;s input, but that dimension may be a sequence length. Check training.batch; it does not affect the step time.</source>
+        <translation>Nach der Eingabe der ersten Schicht wird eine Batchgröße von %1 pro Worker angenommen, doch diese Dimension kann eine Sequenzlänge sein. Prüfen Sie training.batch; die Schrittzeit hängt nicht davon ab.</translation>
+    </message>
+    <message>
+        <source>A batch size of %1 per worker is assumed. It does not affect the step time.</source>
+        <translation>Als Batchgröße werden %1 pro Worker angenommen. Das beeinflusst die Schrittzeit nicht.</translation>
+    </message>
+    <message>
+        <source>A training set of %1 samples is assumed (data.samples). It affects only the epoch time.</source>
+        <translation>Es werden %1 Trainings-Samples angenommen (data.samples). Das beeinflusst nur die Epochenzeit.</translation>
+    </message>
+    <message>
+        <source>The traces name no data type, so 32-bit gradients are assumed.</source>
+        <translation>Die Traces nennen keinen Datentyp, daher werden 32-Bit-Gradienten angenommen.</translation>
+    </message>
+    <message>
+        <source>Gradients are sent as 16-bit values, but architecture.bucket_bytes counts 32-bit values. If the parameters have 16 bits too, it is twice DDP&apos;s bucket_cap_mb.</source>
+        <translation>Die Gradienten werden mit 16 Bit gesendet, architecture.bucket_bytes zählt aber 32-Bit-Werte. Haben auch die Parameter 16 Bit, ist es doppelt so groß wie bucket_cap_mb in DDP.</translation>
+    </message>
+    <message>
+        <source>Each step accumulates the gradients of %1 batches.</source>
+        <translation>Jeder Schritt akkumuliert die Gradienten von %1 Batches.</translation>
+    </message>
+    <message>
+        <source>architecture.bucket_bytes can merge the recorded buckets, but cannot split them.</source>
+        <translation>architecture.bucket_bytes kann die aufgezeichneten Buckets zusammenfassen, aber nicht teilen.</translation>
+    </message>
+    <message>
+        <source>The worker count, %1, was inferred from the ratio of busbw to algbw.</source>
+        <translation>Die Worker-Anzahl, %1, wurde aus dem Verhältnis von busbw zu algbw abgeleitet.</translation>
+    </message>
+    <message>
+        <source>The worker count, %1, was taken from the command line in the file.</source>
+        <translation>Die Worker-Anzahl, %1, stammt aus der Befehlszeile in der Datei.</translation>
+    </message>
+    <message>
+        <source>The ranks ran in %1 groups at the same time (NCCL_TESTS_SPLIT). The table describes one group.</source>
+        <translation>Die Ranks liefen gleichzeitig in %1 Gruppen (NCCL_TESTS_SPLIT). Die Tabelle beschreibt eine Gruppe.</translation>
+    </message>
+    <message>
+        <source>The time unit, %1, was inferred from size / algbw.</source>
+        <translation>Die Zeiteinheit, %1, wurde aus size / algbw abgeleitet.</translation>
+    </message>
+    <message>
+        <source>The output does not name its collective, and its columns also fit others. An allreduce is assumed.</source>
+        <translation>Die Ausgabe nennt ihre kollektive Operation nicht, und ihre Spalten passen auch zu anderen. Angenommen wird ein Allreduce.</translation>
+    </message>
+    <message>
+        <source>A model configuration says nothing about training. Assumed: %1 GPUs, and a global batch of %2 sequences of %3 tokens.</source>
+        <translation>Eine Modellkonfiguration sagt nichts über das Training. Angenommen: %1 GPUs und ein globaler Batch von %2 Sequenzen mit %3 Tokens.</translation>
+    </message>
+    <message>
+        <source>Skipped because they are neither traces nor benchmarks: %1.</source>
+        <translation>Übersprungen, da weder Trace noch Benchmark: %1.</translation>
+    </message>
+    <message>
+        <source>The replay is more than 10 % off, so predictions for this job are unreliable.</source>
+        <translation>Die Simulation weicht um mehr als 10 % ab, daher sind Vorhersagen für diesen Job unzuverlässig.</translation>
+    </message>
+    <message>
+        <source>The traces do not show DistributedDataParallel. Their allreduces are assumed to carry gradients; if they carry activations, as in tensor parallelism, the scenario is wrong.</source>
+        <translation>Die Traces zeigen kein DistributedDataParallel. Es wird angenommen, dass ihre Allreduces Gradienten übertragen; sind es Aktivierungen wie beim Tensor-Parallelismus, ist das Szenario falsch.</translation>
+    </message>
+    <message>
+        <source>The allreduces do not add up to the model&apos;s gradients, as with tensor parallelism or a compression hook. All are replayed as gradient buckets, so predictions are unreliable.</source>
+        <translation>Die Allreduces ergeben zusammen nicht die Gradienten des Modells, wie beim Tensor-Parallelismus oder mit einem Kompressions-Hook. Alle werden als Gradienten-Buckets simuliert; Vorhersagen sind daher unzuverlässig.</translation>
+    </message>
+    <message>
+        <source>The job has a process group with %1 of its %2 ranks, and the traces do not show which group the allreduces use. All ranks are assumed; if they use a subgroup, the scenario is wrong.</source>
+        <translation>Der Job hat eine Prozessgruppe mit %1 seiner %2 Ranks, und die Traces zeigen nicht, welche Gruppe die Allreduces verwenden. Angenommen werden alle Ranks; bei einer Untergruppe ist das Szenario falsch.</translation>
+    </message>
+    <message>
+        <source>The traces do not state the world size. It is assumed to be %1, with no rank missing.</source>
+        <translation>Die Traces nennen die Anzahl der Ranks nicht. Angenommen wird, dass es %1 sind und keiner fehlt.</translation>
+    </message>
+    <message>
+        <source>The ratio of busbw to algbw fits %1 to %2 workers; %3 are assumed.</source>
+        <translation>Das Verhältnis von busbw zu algbw passt zu %1 bis %2 Workern; angenommen werden %3.</translation>
+    </message>
+    <message>
+        <source>The ratio of busbw to algbw does not fit %1 workers. Check the worker count.</source>
+        <translation>Das Verhältnis von busbw zu algbw passt nicht zu %1 Workern. Prüfen Sie die Anzahl der Worker.</translation>
+    </message>
+    <message>
+        <source>Only %1 of %2 ranks were recorded; the others repeat their compute times. Waiting for them counts as communication, so the bandwidth may be too low.</source>
+        <translation>Nur %1 von %2 Ranks wurden aufgezeichnet; die übrigen wiederholen deren Rechenzeiten. Das Warten auf sie zählt als Kommunikation, daher kann die Bandbreite zu niedrig sein.</translation>
+    </message>
+    <message>
+        <source>Skipped %1 of %2 steps: they are incomplete on some rank, start unevenly or have different buckets.</source>
+        <translation>%1 von %2 Schritten übersprungen: Sie sind auf einem Rank unvollständig, beginnen versetzt oder haben andere Buckets.</translation>
+    </message>
+    <message>
+        <source>Collectives that carry no gradients (%1) count as compute time. They take %2 per step.</source>
+        <translation>Kollektive Operationen ohne Gradienten (%1) zählen als Rechenzeit. Sie dauern %2 pro Schritt.</translation>
+    </message>
+    <message>
+        <source>%1 and %2 differ in their timestamps or step times. Check that they come from the same run.</source>
+        <translation>%1 und %2 haben unterschiedliche Zeitstempel oder Schrittzeiten. Prüfen Sie, ob sie aus demselben Lauf stammen.</translation>
+    </message>
+    <message>
+        <source>Skipped the results of %1.</source>
+        <translation>Die Ergebnisse von %1 wurden übersprungen.</translation>
+    </message>
+    <message>
+        <source>%1: skipped incomplete or invalid rows, starting in line %2 (rows: %3).</source>
+        <translation>%1: Unvollständige oder ungültige Zeilen ab Zeile %2 wurden übersprungen (Anzahl: %3).</translation>
+    </message>
+    <message>
+        <source>%1: skipped incomplete or invalid results (results: %2).</source>
+        <translation>%1: Unvollständige oder ungültige Ergebnisse wurden übersprungen (Ergebnisse: %2).</translation>
+    </message>
+    <message>
+        <source>%1: skipped rows whose time does not match size / algbw (rows: %2).</source>
+        <translation>%1: Zeilen, deren Zeit nicht zu size / algbw passt, wurden übersprungen (Zeilen: %2).</translation>
+    </message>
+    <message>
+        <source>%1: the times do not match size / algbw. They are used as printed; check whether the columns were edited or show CPU time.</source>
+        <translation>%1: Die Zeiten passen nicht zu size / algbw. Sie werden unverändert verwendet; prüfen Sie, ob die Spalten bearbeitet wurden oder CPU-Zeit zeigen.</translation>
+    </message>
+    <message>
+        <source>There are several data types or operations; only the rows for %1 are used.</source>
+        <translation>Es gibt mehrere Datentypen oder Operationen; nur die Zeilen für %1 werden verwendet.</translation>
+    </message>
+    <message>
+        <source>Some sizes were measured more than once; their median time is used.</source>
+        <translation>Einige Größen wurden mehrfach gemessen; verwendet wird der Median ihrer Zeiten.</translation>
+    </message>
+    <message>
+        <source>Only %1 of the %2 sizes are kept.</source>
+        <translation>Nur %1 der %2 Größen werden übernommen.</translation>
+    </message>
+    <message>
+        <source>%1: the benchmark reports wrong results, so its times may be invalid.</source>
+        <translation>%1: Der Benchmark meldet falsche Ergebnisse, daher können seine Zeiten ungültig sein.</translation>
+    </message>
+    <message>
+        <source>%1 is neither a PyTorch profiler trace nor the text or JSON output of all_reduce_perf or osu_allreduce. A model&apos;s config.json needs the key model_type.</source>
+        <translation>%1 ist weder ein Trace des PyTorch-Profilers noch die Text- oder JSON-Ausgabe von all_reduce_perf oder osu_allreduce. Die config.json eines Modells braucht den Schlüssel model_type.</translation>
+    </message>
+    <message>
+        <source>The folder %1 contains no profiler traces and no benchmark output.</source>
+        <translation>Der Ordner %1 enthält weder Profiler-Traces noch Benchmark-Ausgaben.</translation>
+    </message>
+    <message>
+        <source>%1 is empty or truncated. Was it written and copied completely?</source>
+        <translation>%1 ist leer oder abgeschnitten. Wurde die Datei vollständig geschrieben und kopiert?</translation>
+    </message>
+    <message>
+        <source>%1 is damaged: invalid JSON at byte %2.</source>
+        <translation>%1 ist beschädigt: ungültiges JSON bei Byte %2.</translation>
+    </message>
+    <message>
+        <source>%1 is damaged: a value is too long or nested too deeply.</source>
+        <translation>%1 ist beschädigt: Ein Wert ist zu lang oder zu tief verschachtelt.</translation>
+    </message>
+    <message>
+        <source>%1 exceeds the limit of 2 GiB, unpacked. Record a shorter run.</source>
+        <translation>%1 überschreitet entpackt die Grenze von 2 GiB. Zeichnen Sie einen kürzeren Lauf auf.</translation>
+    </message>
+    <message>
+        <source>%1 has too many measurements. Record a shorter run.</source>
+        <translation>%1 enthält zu viele Messungen. Zeichnen Sie einen kürzeren Lauf auf.</translation>
+    </message>
+    <message>
+        <source>%1 contains results of %2. Only allreduce times can be imported: run all_reduce_perf or osu_allreduce.</source>
+        <translation>%1 enthält Ergebnisse von %2. Nur Allreduce-Zeiten lassen sich importieren: Führen Sie all_reduce_perf oder osu_allreduce aus.</translation>
+    </message>
+    <message>
+        <source>%1 has no complete row of results. Did the benchmark fail, or were its columns edited?</source>
+        <translation>%1 enthält keine vollständige Ergebniszeile. Ist der Benchmark fehlgeschlagen, oder wurden seine Spalten bearbeitet?</translation>
+    </message>
+    <message>
+        <source>%1 was measured with one worker, so it says nothing about the network. Use at least 2.</source>
+        <translation>%1 wurde mit einem Worker gemessen und sagt daher nichts über das Netzwerk aus. Verwenden Sie mindestens 2.</translation>
+    </message>
+    <message>
+        <source>%1 does not state how many workers (ranks) were measured.</source>
+        <translation>%1 gibt nicht an, wie viele Worker (Ranks) gemessen wurden.</translation>
+    </message>
+    <message>
+        <source>There are results for several worker counts: %1. Choose one.</source>
+        <translation>Es gibt Ergebnisse für mehrere Worker-Anzahlen: %1. Wählen Sie eine aus.</translation>
+    </message>
+    <message>
+        <source>The measurement has %1 workers, not %2. To predict another count, change cluster.workers.</source>
+        <translation>Die Messung hat %1 Worker, nicht %2. Um eine andere Anzahl vorherzusagen, ändern Sie cluster.workers.</translation>
+    </message>
+    <message>
+        <source>The job has %1 ranks, and each needs a trace. Missing ranks: %2.</source>
+        <translation>Der Job hat %1 Ranks, und jeder braucht einen Trace. Fehlende Ranks: %2.</translation>
+    </message>
+    <message>
+        <source>%1 and %2 are both traces of rank %3. Select one file per rank, all from the same run.</source>
+        <translation>%1 und %2 sind beide Traces von Rank %3. Wählen Sie eine Datei pro Rank, alle aus demselben Lauf.</translation>
+    </message>
+    <message>
+        <source>%1 is a trace of rank %2, but the job has only %3 ranks.</source>
+        <translation>%1 ist ein Trace von Rank %2, aber der Job hat nur %3 Ranks.</translation>
+    </message>
+    <message>
+        <source>%1 and %2 come from different jobs: their world sizes, backends or bucket sizes differ.</source>
+        <translation>%1 und %2 stammen aus verschiedenen Jobs: Anzahl der Ranks, Backend oder Bucket-Größen unterscheiden sich.</translation>
+    </message>
+    <message>
+        <source>No step is complete on all ranks. Record the same steps on every rank.</source>
+        <translation>Kein Schritt ist auf allen Ranks vollständig. Zeichnen Sie auf jedem Rank dieselben Schritte auf.</translation>
+    </message>
+    <message>
+        <source>%1 has no complete training step. Give the profiler a schedule, and call its step() after each training step.</source>
+        <translation>%1 enthält keinen vollständigen Trainingsschritt. Geben Sie dem Profiler einen schedule, und rufen Sie nach jedem Trainingsschritt step() auf.</translation>
+    </message>
+    <message>
+        <source>%1 has no gradient allreduce. Record a DistributedDataParallel job with at least 2 ranks.</source>
+        <translation>%1 enthält kein Allreduce von Gradienten. Zeichnen Sie einen DistributedDataParallel-Job mit mindestens 2 Ranks auf.</translation>
+    </message>
+    <message>
+        <source>%1 has NCCL calls but not their GPU kernels. Record with ProfilerActivity.CPU and ProfilerActivity.CUDA.</source>
+        <translation>%1 enthält NCCL-Aufrufe, aber nicht deren GPU-Kernel. Zeichnen Sie mit ProfilerActivity.CPU und ProfilerActivity.CUDA auf.</translation>
+    </message>
+    <message>
+        <source>%1 has GPU kernels but no host operators: ProfilerActivity.CPU is missing. Record with it and ProfilerActivity.CUDA.</source>
+        <translation>%1 enthält GPU-Kernel, aber keine Host-Operatoren: ProfilerActivity.CPU fehlt. Zeichnen Sie damit und mit ProfilerActivity.CUDA auf.</translation>
+    </message>
+    <message>
+        <source>%1 is missing the allreduce sizes. Record with record_shapes=True. PyTorch builds without Kineto, such as Debian&apos;s 1.13, omit them even then; the manual&apos;s import page has a workaround.</source>
+        <translation>In %1 fehlen die Allreduce-Größen. Zeichnen Sie mit record_shapes=True auf. PyTorch ohne Kineto, etwa Debians 1.13, lässt sie auch dann weg; die Import-Seite des Handbuchs zeigt eine Abhilfe.</translation>
+    </message>
+    <message>
+        <source>%1 contains unsupported collectives: %2. Only DDP&apos;s allreduce can be replayed, not FSDP, ZeRO, or pipeline or expert parallelism.</source>
+        <translation>%1 enthält nicht unterstützte kollektive Operationen: %2. Nur das Allreduce von DDP lässt sich simulieren, nicht FSDP, ZeRO, Pipeline- oder Experten-Parallelismus.</translation>
+    </message>
+    <message>
+        <source>%1 is not a trace of a DDP job: it has allreduces in the forward pass, as in tensor parallelism. Only allreduces of gradients can be replayed.</source>
+        <translation>%1 ist kein Trace eines DDP-Jobs: Er enthält Allreduces im Forward-Pass, wie beim Tensor-Parallelismus. Nur Allreduces von Gradienten lassen sich simulieren.</translation>
+    </message>
+    <message>
+        <source>%1 has allreduces among %2 of its %3 ranks. Process subgroups, as in tensor parallelism, are unsupported.</source>
+        <translation>%1 enthält Allreduces zwischen %2 seiner %3 Ranks. Untergruppen wie beim Tensor-Parallelismus werden nicht unterstützt.</translation>
+    </message>
+    <message>
+        <source>Not a valid hand-in: the file is damaged, or it has a different format.</source>
+        <translation>Keine gültige Abgabe: Die Datei ist beschädigt oder hat ein anderes Format.</translation>
+    </message>
+    <message>
+        <source>Not a hand-in: expected an .answers file saved by Ringside.</source>
+        <translation>Keine Abgabe: Erwartet wird eine von Ringside gespeicherte .answers-Datei.</translation>
+    </message>
+    <message>
+        <source>This hand-in has format version %1; the supported version is %2.</source>
+        <translation>Diese Abgabe hat die Formatversion %1; unterstützt wird Version %2.</translation>
+    </message>
+    <message>
+        <source>%1 could not be moved: %2.</source>
+        <translation>%1 konnte nicht verschoben werden: %2.</translation>
+    </message>
+    <message>
+        <source>%1 could not be read.</source>
+        <translation>%1 konnte nicht gelesen werden.</translation>
+    </message>
+    <message>
+        <source>%1 is still being written; stop that run first.</source>
+        <translation>%1 wird noch geschrieben; stoppen Sie erst diesen Lauf.</translation>
+    </message>
+    <message>
+        <source>%1 could not be merged with its -wal file; copy both files.</source>
+        <translation>%1 konnte nicht mit der zugehörigen -wal-Datei zusammengeführt werden; kopieren Sie beide Dateien.</translation>
+    </message>
+    <message>
+        <source>%1 could not be deleted: %2.</source>
+        <translation>%1 konnte nicht gelöscht werden: %2.</translation>
+    </message>
+    <message>
+        <source>%1 is on a network file system, which needs temporary files in the same folder and in /tmp. They could not be created; check the free space and your quota.</source>
+        <translation>%1 liegt auf einem Netzlaufwerk und braucht daher temporäre Dateien im selben Ordner und in /tmp. Sie ließen sich nicht anlegen; prüfen Sie den freien Platz und Ihr Kontingent.</translation>
+    </message>
+    <message>
+        <source>%1 is damaged: its weights do not fit model.layers.</source>
+        <translation>%1 ist beschädigt: Die Gewichte passen nicht zu den Schichten des Modells.</translation>
+    </message>
+    <message>
+        <source>The run file %1 could not be created: %2.</source>
+        <translation>Die Laufdatei %1 konnte nicht angelegt werden: %2.</translation>
+    </message>
+    <message>
+        <source>%1 is a folder; choose another name for the run file.</source>
+        <translation>%1 ist ein Ordner; wählen Sie einen anderen Namen für die Laufdatei.</translation>
+    </message>
+    <message>
+        <source>%1 exists already; choose another name for the run file.</source>
+        <translation>%1 gibt es schon; wählen Sie einen anderen Namen für die Laufdatei.</translation>
+    </message>
+    <message>
+        <source>The run file %1 has data in a second file (its write-ahead log), so keep %1-wal beside it. The two files could not be merged: %2.</source>
+        <translation>Die Laufdatei %1 hat Daten in einer zweiten Datei (ihrem Write-Ahead-Log); lassen Sie %1-wal daneben liegen. Beide ließen sich nicht zusammenführen: %2.</translation>
+    </message>
+    <message>
+        <source>%1 could not be moved to %2: %3.</source>
+        <translation>%1 konnte nicht nach %2 verschoben werden: %3.</translation>
+    </message>
+    <message>
+        <source>%1 contains no scenario: recording stopped before the run started.</source>
+        <translation>%1 enthält kein Szenario: Die Aufzeichnung endete vor dem Start des Laufs.</translation>
+    </message>
+    <message>
+        <source>%1 contains an invalid scenario: %2</source>
+        <translation>%1 enthält ein ungültiges Szenario: %2</translation>
+    </message>
+    <message>
+        <source>%1 is damaged: the &apos;host&apos; table is empty.</source>
+        <translation>%1 ist beschädigt: Die Tabelle „host“ ist leer.</translation>
+    </message>
+    <message>
+        <source>%1 does not exist.</source>
+        <translation>%1 gibt es nicht.</translation>
+    </message>
+    <message>
+        <source>%1 is not a file.</source>
+        <translation>%1 ist keine Datei.</translation>
+    </message>
+    <message>
+        <source>%1 is empty.</source>
+        <translation>%1 ist leer.</translation>
+    </message>
+    <message>
+        <source>%1 is not readable: %2.</source>
+        <translation>%1 ist nicht lesbar: %2.</translation>
+    </message>
+    <message>
+        <source>%1 is not a run file.</source>
+        <translation>%1 ist keine Laufdatei.</translation>
+    </message>
+    <message>
+        <source>%1 is truncated: it ends inside its header.</source>
+        <translation>%1 ist unvollständig: Die Datei endet schon im Dateikopf.</translation>
+    </message>
+    <message>
+        <source>%1 is locked by another program; try again in a moment.</source>
+        <translation>%1 ist von einem anderen Programm gesperrt; versuchen Sie es gleich noch einmal.</translation>
+    </message>
+    <message>
+        <source>%1 is damaged: a database query did not finish.</source>
+        <translation>%1 ist beschädigt: Eine Datenbankabfrage kam nicht zum Ende.</translation>
+    </message>
+    <message>
+        <source>%1 is damaged: a value exceeds the size limit.</source>
+        <translation>%1 ist beschädigt: Ein Wert ist zu groß.</translation>
+    </message>
+    <message>
+        <source>%1 was not opened, because its SQLite journal file is unsafe: recovering from the journal would delete another file.</source>
+        <translation>%1 wurde nicht geöffnet, weil die SQLite-Journaldatei unsicher ist: Die Wiederherstellung daraus würde eine andere Datei löschen.</translation>
+    </message>
+    <message>
+        <source>%1 could not be opened: %2.</source>
+        <translation>%1 konnte nicht geöffnet werden: %2.</translation>
+    </message>
+    <message>
+        <source>%1 was copied during the run without its -wal file</source>
+        <translation>%1 wurde während des Laufs ohne die zugehörige -wal-Datei kopiert</translation>
+    </message>
+    <message>
+        <source>%1 can be read only from a temporary copy, but %2.</source>
+        <translation>%1 lässt sich nur aus einer temporären Kopie lesen, aber %2.</translation>
+    </message>
+    <message>
+        <source>The baseline was not saved in %1: %2.</source>
+        <translation>Die Vergleichsbasis wurde nicht in %1 gespeichert: %2.</translation>
+    </message>
+    <message>
+        <source>the run needs %1 of memory, but only %2 is available</source>
+        <translation>Der Lauf braucht %1 Speicher, verfügbar sind aber nur %2</translation>
+    </message>
+    <message>
+        <source>The script has failed, so it has no step time to improve</source>
+        <translation>Das Skript ist fehlgeschlagen und hat daher keine Schrittzeit, die sich verbessern ließe</translation>
+    </message>
+    <message>
+        <source>The script cannot be replayed on this cluster</source>
+        <translation>Das Skript lässt sich auf diesem Cluster nicht nachspielen</translation>
+    </message>
+    <message>
+        <source>does not apply to a regression</source>
+        <translation>gilt nicht für eine Regression</translation>
+    </message>
+    <message>
+        <source>is measured only for eager-SGD with plain SGD, divisor=workers and one step per round; a full quorum gives synchronous SGD</source>
+        <translation>wird nur für Eager-SGD mit einfachem SGD, Division durch die Zahl der Worker und einem Schritt pro Runde gemessen; ein volles Quorum ergibt synchrones SGD</translation>
+    </message>
+    <message>
+        <source>must be at most %1 to run Python code</source>
+        <translation>darf für Python-Code höchstens %1 sein</translation>
+    </message>
+    <message>
+        <source>no device speed gives this step time. The script computes nothing, or sleeps longer</source>
+        <translation>Keine Gerätegeschwindigkeit ergibt diese Schrittzeit. Das Skript rechnet nichts oder schläft länger</translation>
+    </message>
+    <message>
+        <source>must be %1. For another number, run the script again</source>
+        <translation>muss %1 sein. Führen Sie das Skript für eine andere Zahl erneut aus</translation>
+    </message>
+    <message>
+        <source>%1 sends nothing to %2</source>
+        <translation>%1 sendet nichts an %2</translation>
+    </message>
+    <message>
+        <source>there is no link between %1 and %2</source>
+        <translation>Zwischen %1 und %2 gibt es keinen Link</translation>
+    </message>
+    <message>
+        <source>must be a worker: the run cannot continue without a server&apos;s shard of the weights</source>
+        <translation>muss ein Worker sein: Ohne den Shard eines Servers kann der Lauf nicht weitergehen</translation>
+    </message>
+    <message>
+        <source>must be a worker: a server computes no gradient</source>
+        <translation>muss ein Worker sein: Ein Server berechnet keinen Gradienten</translation>
+    </message>
+    <message>
+        <source>the end of a fault needs a time, not a step</source>
+        <translation>Das Ende einer Störung braucht eine Zeit, keinen Schritt</translation>
+    </message>
+    <message>
+        <source>is missing from this model configuration</source>
+        <translation>fehlt in dieser Modellkonfiguration</translation>
+    </message>
+    <message>
+        <source>differs from the hidden size. Ringside does not model projected embeddings</source>
+        <translation>weicht von der Modellbreite ab. Ringside modelliert keine projizierten Embeddings</translation>
+    </message>
+    <message>
+        <source>There is no preset &quot;%1&quot;; choose one of %2</source>
+        <translation>Es gibt keine Vorgabe „%1“; möglich: %2</translation>
+    </message>
+    <message>
+        <source>above %1 and at most %2</source>
+        <translation>größer als %1 und höchstens %2</translation>
+    </message>
+    <message>
+        <source>at least %1 and below %2</source>
+        <translation>mindestens %1 und kleiner als %2</translation>
+    </message>
+    <message>
+        <source>from %1 to %2</source>
+        <translation>zwischen %1 und %2</translation>
+    </message>
+    <message>
+        <source>conflicts with the setting “%1”</source>
+        <translation>passt nicht zur Einstellung „%1“</translation>
+    </message>
+    <message>
+        <source>this value is not possible with the architecture “%1”</source>
+        <translation>Dieser Wert ist mit der Architektur „%1“ nicht möglich</translation>
+    </message>
+    <message>
+        <source>this value is not possible with a transformer</source>
+        <translation>Dieser Wert ist mit einem Transformer nicht möglich</translation>
+    </message>
+    <message>
+        <source>this value is not possible with this Python code</source>
+        <translation>Dieser Wert ist mit diesem Python-Code nicht möglich</translation>
+    </message>
+    <message>
+        <source>needs the setting “%1”</source>
+        <translation>braucht die Einstellung „%1“</translation>
+    </message>
+    <message>
+        <source>The global batch (batch × replicas × accumulation) is %1 samples, but the dataset has only %2</source>
+        <translation>Der globale Batch (Batch × Replikate × Akkumulation) umfasst %1 Samples, der Datensatz aber nur %2</translation>
+    </message>
+    <message>
+        <source>Its value is in %1 unless you append a unit to the value</source>
+        <translation>Der Wert gilt in %1, wenn Sie keine Einheit anhängen</translation>
+    </message>
+    <message>
+        <source>is not available with the current %1</source>
+        <translation>gibt es beim aktuellen Wert von %1 nicht</translation>
+    </message>
+    <message>
+        <source>is not a known field</source>
+        <translation>ist kein bekanntes Feld</translation>
+    </message>
+    <message>
+        <source>is not a known field; &quot;ringside-cli scenario fields&quot; lists all fields</source>
+        <translation>ist kein bekanntes Feld; „ringside-cli scenario fields“ listet alle Felder auf</translation>
+    </message>
+    <message>
+        <source>%1 or &quot;%2&quot;</source>
+        <translation>%1 oder „%2“</translation>
+    </message>
+    <message>
+        <source>is ambiguous</source>
+        <translation>ist mehrdeutig</translation>
+    </message>
+    <message>
+        <source>must be three numbers %1, got %2</source>
+        <translation>muss aus drei Zahlen %1 bestehen, nicht %2</translation>
+    </message>
+    <message>
+        <source>must be a whole number of %1, got %2</source>
+        <translation>muss eine ganze Zahl von %1 sein, nicht %2</translation>
+    </message>
+    <message>
+        <source>[fraction of the gradient, fraction of the compute time after which it is ready]</source>
+        <translation>[Anteil des Gradienten, Anteil der Rechenzeit, nach dem er fertig ist]</translation>
+    </message>
+    <message>
+        <source>must be &quot;layers&quot;, a bucket count, or one pair [fraction of the gradient, fraction of the compute time after which it is ready] per bucket, such as [[0.5, 0.6], [0.5, 1]], got %1</source>
+        <translation>muss „layers“, eine Anzahl von Buckets oder pro Bucket ein Paar [Anteil des Gradienten, Anteil der Rechenzeit, nach dem er fertig ist] sein, etwa [[0.5, 0.6], [0.5, 1]], nicht %1</translation>
+    </message>
+    <message>
+        <source>must be &quot;layers&quot; or a list with three fractions per weight group: [size, forward time, backward time], such as [[0.5, 0.2, 0.3], [0.5, 0.2, 0.3]], got %1</source>
+        <translation>muss „layers“ oder eine Liste mit drei Anteilen pro Einheit sein: [Größe, Forward-Zeit, Backward-Zeit], etwa [[0.5, 0.2, 0.3], [0.5, 0.2, 0.3]], nicht %1</translation>
+    </message>
+    <message>
+        <source>[size, forward time, backward time], as fractions of the model size and of the compute time per batch</source>
+        <translation>[Größe, Forward-Zeit, Backward-Zeit] (Anteile der Modellgröße und der Rechenzeit pro Batch)</translation>
+    </message>
+    <message>
+        <source>[forward, input gradient, weight gradient], as fractions of the compute time</source>
+        <translation>[Forward, Eingabegradient, Gewichtsgradient] (Anteile der Rechenzeit)</translation>
+    </message>
+    <message>
+        <source>must be &quot;flops&quot;, &quot;equal&quot;, or a list with one entry per layer: %1, such as [[1, 1, 1], [2, 2, 2]], got %2</source>
+        <translation>muss „flops“, „equal“ oder eine Liste mit einem Eintrag pro Schicht sein: %1, etwa [[1, 1, 1], [2, 2, 2]], nicht %2</translation>
+    </message>
+    <message>
+        <source>layers</source>
+        <translation>Schichten</translation>
+    </message>
+    <message>
+        <source>must be two numbers [lowest, highest] in seconds, or null</source>
+        <translation>muss aus zwei Zahlen [Untergrenze, Obergrenze] in Sekunden bestehen oder null sein</translation>
+    </message>
+    <message>
+        <source>must be {&quot;workers&quot;: N, &quot;rows&quot;: [[bytes, seconds], ...]} or null, got %1</source>
+        <translation>muss null oder ein Objekt mit den Feldern workers (Anzahl) und rows ([[Bytes, Sekunden], ...]) sein, nicht %1</translation>
+    </message>
+    <message>
+        <source>[bytes, seconds]</source>
+        <translation>[Bytes, Sekunden]</translation>
+    </message>
+    <message>
+        <source>must have at least one row</source>
+        <translation>braucht mindestens eine Zeile</translation>
+    </message>
+    <message>
+        <source>must have more bytes than the row before it: sort the rows by size and list each size once</source>
+        <translation>muss mehr Bytes haben als die Zeile davor: Sortieren Sie die Zeilen nach Größe und nennen Sie jede Größe nur einmal</translation>
+    </message>
+    <message>
+        <source>neurons</source>
+        <translation>Neuronen</translation>
+    </message>
+    <message>
+        <source>must list 2 to 32 layers, starting with the input layer, got %1</source>
+        <translation>muss 2 bis 32 Schichten nennen, beginnend mit der Eingabeschicht, nicht %1</translation>
+    </message>
+    <message>
+        <source>must define a model with at most 64,000,000 parameters, got %1</source>
+        <translation>Das Modell darf höchstens 64.000.000 Parameter haben, nicht %1</translation>
+    </message>
+    <message>
+        <source>must hold at least one time in seconds</source>
+        <translation>braucht mindestens eine Zeit in Sekunden</translation>
+    </message>
+    <message>
+        <source>[epoch, factor]</source>
+        <translation>[Epoche, Faktor]</translation>
+    </message>
+    <message>
+        <source>must be {&quot;step&quot;: n}, {&quot;round&quot;: n} or {&quot;cluster_s&quot;: seconds}</source>
+        <translation>muss ein Objekt mit genau einem der Felder step, round und cluster_s (Sekunden) sein</translation>
+    </message>
+    <message>
+        <source>must be {&quot;cluster_s&quot;: seconds}</source>
+        <translation>muss ein Objekt mit dem Feld cluster_s (Sekunden) sein</translation>
+    </message>
+    <message>
+        <source>is required: specify the value that the setting changes to</source>
+        <translation>fehlt: Geben Sie den neuen Wert der Einstellung an</translation>
+    </message>
+    <message>
+        <source>true or false</source>
+        <translation>ein Wahrheitswert</translation>
+    </message>
+    <message>
+        <source>a string</source>
+        <translation>ein Text</translation>
+    </message>
+    <message>
+        <source>a list</source>
+        <translation>eine Liste</translation>
+    </message>
+    <message>
+        <source>an object</source>
+        <translation>ein Objekt</translation>
+    </message>
+    <message>
+        <source>a number</source>
+        <translation>eine Zahl</translation>
+    </message>
+    <message>
+        <source>, such as %1</source>
+        <translation>, etwa %1</translation>
+    </message>
+    <message>
+        <source>is damaged</source>
+        <translation>ist beschädigt</translation>
+    </message>
+    <message>
+        <source>must be a name without a folder, such as ring.py</source>
+        <translation>muss ein Name ohne Ordner sein, etwa ring.py</translation>
+    </message>
+    <message>
+        <source>must not exceed 1 MiB</source>
+        <translation>darf höchstens 1 MiB groß sein</translation>
+    </message>
+    <message>
+        <source>%1 is not a scenario; it holds %2. To train on a table, save it as CSV with the extension .csv.</source>
+        <translation>%1 ist kein Szenario, sondern enthält %2. Um mit einer Tabelle zu trainieren, speichern Sie sie als CSV mit der Endung .csv.</translation>
+    </message>
+    <message>
+        <source>cannot set the nested field &quot;%1&quot;, because this setting is not an object but %2</source>
+        <translation>Das Feld „%1“ lässt sich darin nicht setzen, denn diese Einstellung ist kein Objekt, sondern %2</translation>
+    </message>
+    <message>
+        <source>A setting must look like cluster.workers=8, got %1</source>
+        <translation>Eine Einstellung muss wie cluster.workers=8 aussehen, nicht wie %1</translation>
+    </message>
+    <message>
+        <source>this setting cannot change during a run</source>
+        <translation>Diese Einstellung lässt sich während eines Laufs nicht ändern</translation>
+    </message>
+    <message>
+        <source>Ringside has the optimizers sgd, adam and adamw; see training.optimizer</source>
+        <translation>Ringside hat die Optimierer sgd, adam und adamw; siehe training.optimizer</translation>
+    </message>
+    <message>
+        <source>See training.optimizer, training.adam_beta1 and training.adam_beta2</source>
+        <translation>Siehe training.optimizer, training.adam_beta1 und training.adam_beta2</translation>
+    </message>
+    <message>
+        <source>The number of pipeline stages is cluster.workers / (architecture.data_parallel x architecture.tensor_parallel)</source>
+        <translation>Die Zahl der Pipeline-Stufen ist cluster.workers / (architecture.data_parallel × architecture.tensor_parallel)</translation>
+    </message>
+    <message>
+        <source>It is training.batch / architecture.microbatches</source>
+        <translation>Der Wert ergibt sich als training.batch / architecture.microbatches</translation>
+    </message>
+    <message>
+        <source>Use the architecture pipeline and set architecture.schedule</source>
+        <translation>Verwenden Sie die Architektur pipeline und setzen Sie architecture.schedule</translation>
+    </message>
+    <message>
+        <source>Use the architecture sharded and set architecture.zero_stage</source>
+        <translation>Verwenden Sie die Architektur sharded und setzen Sie architecture.zero_stage</translation>
+    </message>
+    <message>
+        <source>For a multilayer perceptron, model.layers lists the widths, such as 196-64-10. For a transformer, set model.transformer.hidden and model.transformer.layers. Dropout and normalization have no setting</source>
+        <translation>Für ein MLP nennt model.layers die Breiten, etwa 196-64-10. Setzen Sie für einen Transformer model.transformer.hidden und model.transformer.layers. Für Dropout und Normalisierung gibt es keine Einstellung</translation>
+    </message>
+    <message>
+        <source>Mixtures of experts, context parallelism and FP8 are not modelled</source>
+        <translation>Mixture of Experts, Kontext-Parallelität und FP8 werden nicht modelliert</translation>
+    </message>
+    <message>
+        <source>LoRA, offloading and hybrid sharding are not modelled</source>
+        <translation>LoRA, Offloading und hybrides Sharding werden nicht modelliert</translation>
+    </message>
+    <message>
+        <source>The learning rate schedule is set by training.learning_rate_schedule, training.warmup_epochs and training.decay</source>
+        <translation>Den Verlauf der Lernrate bestimmen training.learning_rate_schedule, training.warmup_epochs und training.decay</translation>
+    </message>
+    <message>
+        <source>training.batch is the batch size per worker</source>
+        <translation>training.batch ist die Batchgröße pro Worker</translation>
+    </message>
+    <message>
+        <source>Workers are CPU processes, and cluster.workers sets their number</source>
+        <translation>Worker sind CPU-Prozesse; ihre Zahl steht in cluster.workers</translation>
+    </message>
+    <message>
+        <source>Ringside does not implement it</source>
+        <translation>Ringside implementiert das nicht</translation>
+    </message>
+    <message>
+        <source>It is not built in; set data.source to idx and data.path to the folder with its files</source>
+        <translation>Dieser Datensatz ist nicht eingebaut; setzen Sie data.source auf idx und data.path auf den Ordner mit seinen Dateien</translation>
+    </message>
+    <message>
+        <source>For DiLoCo, use local-sgd and set architecture.outer.learning_rate</source>
+        <translation>Verwenden Sie für DiLoCo local-sgd und setzen Sie architecture.outer.learning_rate</translation>
+    </message>
+    <message>
+        <source>For stale synchronous parallel, use ps-async and set architecture.staleness_bound</source>
+        <translation>Verwenden Sie für Stale Synchronous Parallel ps-async und setzen Sie architecture.staleness_bound</translation>
+    </message>
+    <message>
+        <source>a JSON list</source>
+        <translation>eine JSON-Liste</translation>
+    </message>
+    <message>
+        <source>a table in JSON</source>
+        <translation>eine Tabelle in JSON</translation>
+    </message>
+    <message>
+        <source>delimited text</source>
+        <translation>Text mit Trennzeichen</translation>
+    </message>
+    <message>
+        <source>, or a list in brackets</source>
+        <translation>, oder eine Liste in eckigen Klammern</translation>
+    </message>
+    <message>
+        <source>%1 is ambiguous; write 0 if there is no header, or auto to infer it</source>
+        <translation>%1 ist mehrdeutig; schreiben Sie 0, wenn es keine Kopfzeile gibt, oder auto, um sie erkennen zu lassen</translation>
+    </message>
+    <message>
+        <source>is an alias of %1; keep only one of them</source>
+        <translation>ist ein anderer Name für %1; behalten Sie nur einen von beiden</translation>
+    </message>
+    <message>
+        <source>%1 lacks a closing %2</source>
+        <translation>In %1 fehlt die schließende Klammer %2</translation>
+    </message>
+    <message>
+        <source>%1 lacks an opening %2</source>
+        <translation>In %1 fehlt die öffnende Klammer %2</translation>
+    </message>
+    <message>
+        <source>is too long or too deeply nested</source>
+        <translation>ist zu lang oder zu tief verschachtelt</translation>
+    </message>
+    <message>
+        <source>The scenario has no transformer.</source>
+        <translation>Das Szenario hat keinen Transformer.</translation>
+    </message>
+    <message>
+        <source>must be at least %1 for the weights and gradients of this precision</source>
+        <translation>muss für Gewichte und Gradienten in diesem Zahlenformat mindestens %1 sein</translation>
+    </message>
+    <message>
+        <source>must divide the hidden size %1</source>
+        <translation>muss die Modellbreite %1 teilen</translation>
+    </message>
+    <message>
+        <source>must divide the %1 attention heads, got %2</source>
+        <translation>muss die Zahl der Attention-Köpfe (%1) teilen, ist aber %2</translation>
+    </message>
+    <message>
+        <source>a transformer needs a GPU and its memory size</source>
+        <translation>Ein Transformer braucht eine GPU und deren Speichergröße</translation>
+    </message>
+    <message>
+        <source>must be at most 50 % with fp32, which runs at half of the 16-bit peak</source>
+        <translation>darf mit fp32 höchstens 50 % sein, da fp32 nur die halbe 16-Bit-Spitzenleistung erreicht</translation>
+    </message>
+    <message>
+        <source>a transformer needs ring allreduce, sharding, pipeline or tensor parallelism</source>
+        <translation>Ein Transformer braucht Ring-Allreduce, Sharding, Pipeline- oder Tensor-Parallelität</translation>
+    </message>
+    <message>
+        <source>an MLP has no attention scores to recompute selectively</source>
+        <translation>Ein MLP hat keine Attention-Werte, die sich selektiv neu berechnen ließen</translation>
+    </message>
+    <message>
+        <source>needs a transformer, or pipeline or tensor parallelism</source>
+        <translation>braucht einen Transformer oder Pipeline- oder Tensor-Parallelität</translation>
+    </message>
+    <message>
+        <source>must not be below the shortest time</source>
+        <translation>darf nicht unter der kürzesten Zeit liegen</translation>
+    </message>
+    <message>
+        <source>must have one time for each of the %1 workers, but has %2</source>
+        <translation>braucht eine Zeit für jeden der %1 Worker, hat aber %2</translation>
+    </message>
+    <message>
+        <source>must have one row for each of the %1 workers, but has %2</source>
+        <translation>braucht eine Zeile für jeden der %1 Worker, hat aber %2</translation>
+    </message>
+    <message>
+        <source>must list the lower limit before the upper limit</source>
+        <translation>Die Untergrenze darf nicht über der Obergrenze liegen</translation>
+    </message>
+    <message>
+        <source>must name one of the workers 0 to %1, got %2</source>
+        <translation>muss einen der Worker 0 bis %1 nennen, nicht %2</translation>
+    </message>
+    <message>
+        <source>must be at most the number of workers, %1, got %2</source>
+        <translation>darf die Zahl der Worker (%1) nicht überschreiten, ist aber %2</translation>
+    </message>
+    <message>
+        <source>%1 is not a node of this scenario; the nodes are %2 to %3</source>
+        <translation>%1 ist kein Knoten dieses Szenarios; es gibt %2 bis %3</translation>
+    </message>
+    <message>
+        <source>%1 is listed twice; keep one entry</source>
+        <translation>%1 kommt zweimal vor; behalten Sie einen Eintrag</translation>
+    </message>
+    <message>
+        <source>cannot be combined with a transformer or with measured allreduce times</source>
+        <translation>ist mit einem Transformer oder gemessenen Allreduce-Zeiten nicht möglich</translation>
+    </message>
+    <message>
+        <source>is missing; give each machine a name, such as pc1</source>
+        <translation>fehlt; geben Sie jedem Rechner einen Namen, etwa pc1</translation>
+    </message>
+    <message>
+        <source>must fill whole nodes of %1; use %2 or %3, or fewer GPUs per node</source>
+        <translation>muss ganze Knoten mit %1 füllen; wählen Sie %2 oder %3, oder weniger GPUs pro Knoten</translation>
+    </message>
+    <message>
+        <source>%1 GPUs</source>
+        <translation>%1 GPUs</translation>
+    </message>
+    <message>
+        <source>%1 workers cannot be split evenly into %2 racks</source>
+        <translation>%1 Worker lassen sich nicht gleichmäßig auf %2 Racks verteilen</translation>
+    </message>
+    <message>
+        <source>must not exceed the model&apos;s %1 tensors, because each server holds whole tensors; got %2</source>
+        <translation>darf die %1 Tensoren des Modells nicht überschreiten, weil jeder Server ganze Tensoren hält, ist aber %2</translation>
+    </message>
+    <message>
+        <source>the first layer must have size %1 for this dataset</source>
+        <translation>Die erste Schicht muss für diesen Datensatz die Größe %1 haben</translation>
+    </message>
+    <message>
+        <source>the last layer must have size %1 for this dataset</source>
+        <translation>Die letzte Schicht muss für diesen Datensatz die Größe %1 haben</translation>
+    </message>
+    <message>
+        <source>a regression needs the mean squared error</source>
+        <translation>Eine Regression braucht den mittleren quadratischen Fehler</translation>
+    </message>
+    <message>
+        <source>must be at most 1024, the input limit of the hyperplane dataset, got %1</source>
+        <translation>Die erste Schicht darf für den Datensatz Hyperebene höchstens 1024 Eingänge haben, nicht %1</translation>
+    </message>
+    <message>
+        <source>must be from 2 to 10, one output per class of the spiral dataset, got %1</source>
+        <translation>Die letzte Schicht braucht für den Datensatz Spirale 2 bis 10 Ausgänge, einen pro Klasse, nicht %1</translation>
+    </message>
+    <message>
+        <source>the model has too few parameters to split: every worker and every server needs at least one, but the model has only %1</source>
+        <translation>Das Modell braucht mindestens einen Parameter pro Worker und Server, hat aber nur %1</translation>
+    </message>
+    <message>
+        <source>must name the folder that holds the four IDX files</source>
+        <translation>muss den Ordner mit den vier IDX-Dateien nennen</translation>
+    </message>
+    <message>
+        <source>must name the CSV file</source>
+        <translation>muss die CSV-Datei nennen</translation>
+    </message>
+    <message>
+        <source>must be one character, &quot;tab&quot; or &quot;space&quot;</source>
+        <translation>muss ein Zeichen, „tab“ oder „space“ sein</translation>
+    </message>
+    <message>
+        <source>must be &quot;.&quot; or &quot;,&quot;</source>
+        <translation>muss ein Punkt oder ein Komma sein</translation>
+    </message>
+    <message>
+        <source>a regression dataset has no classes to partition by</source>
+        <translation>Ein Regressionsdatensatz hat keine Klassen, nach denen er sich aufteilen ließe</translation>
+    </message>
+    <message>
+        <source>would make the run last up to %1 days of emulated cluster time; at most %2 days are supported. Use fewer steps, shorter compute times or faster links</source>
+        <translation>Der Lauf könnte %1 Tage Clusterzeit dauern, möglich sind aber nur %2. Wählen Sie weniger Schritte, kürzere Rechenzeiten oder schnellere Links</translation>
+    </message>
+    <message>
+        <source>must cover the whole model: the fractions must add up to 1, got %1</source>
+        <translation>muss das ganze Modell abdecken: Die Anteile müssen zusammen 1 ergeben, nicht %1</translation>
+    </message>
+    <message>
+        <source>must cover the whole compute time: forward and backward fractions must add up to 1, got %1</source>
+        <translation>muss die ganze Rechenzeit abdecken: Forward- und Backward-Anteile müssen zusammen 1 ergeben, nicht %1</translation>
+    </message>
+    <message>
+        <source>this unit (weight group) is so small that it contains no layer. Enlarge it or use fewer units. Layers in the model: %1</source>
+        <translation>Diese Einheit ist so klein, dass sie keine Schicht enthält. Vergrößern Sie sie oder verwenden Sie weniger Einheiten. Schichten im Modell: %1</translation>
+    </message>
+    <message>
+        <source>must be 16 or 32, got %1</source>
+        <translation>muss 16 oder 32 sein, nicht %1</translation>
+    </message>
+    <message>
+        <source>%1 workers cannot be split evenly into %2 replicas</source>
+        <translation>%1 Worker lassen sich nicht gleichmäßig auf %2 Replikate verteilen</translation>
+    </message>
+    <message>
+        <source>the %1 workers of a replica cannot be split evenly into stages of %2 tensor ranks</source>
+        <translation>Die %1 Worker eines Replikats lassen sich nicht in Stufen mit je %2 Tensor-Rängen teilen</translation>
+    </message>
+    <message>
+        <source>%1 heads cannot be split evenly among %2 tensor ranks</source>
+        <translation>%1 Köpfe lassen sich nicht gleichmäßig auf %2 Tensor-Ränge verteilen</translation>
+    </message>
+    <message>
+        <source>tensor parallelism splits pairs of layers, but the model has %1; add or remove a hidden layer</source>
+        <translation>Tensor-Parallelität teilt Paare von Schichten, das Modell hat aber %1; fügen Sie eine verdeckte Schicht hinzu oder entfernen Sie eine</translation>
+    </message>
+    <message>
+        <source>%1 hidden units cannot be split among %2 tensor ranks; use a width of at least %2</source>
+        <translation>%1 verdeckte Neuronen lassen sich nicht auf %2 Tensor-Ränge verteilen; wählen Sie eine Breite von mindestens %2</translation>
+    </message>
+    <message>
+        <source>%1 virtual stages</source>
+        <translation>%1 virtuelle Stufen</translation>
+    </message>
+    <message>
+        <source>%1 stages</source>
+        <translation>%1 Stufen</translation>
+    </message>
+    <message>
+        <source>&quot;interleaved&quot; needs at least 2 pipeline stages</source>
+        <translation>Verschränken braucht mindestens 2 Pipeline-Stufen</translation>
+    </message>
+    <message>
+        <source>%1 need at least %2 layers, but the model has %3</source>
+        <translation>%1 brauchen mindestens %2 Schichten, das Modell hat aber %3</translation>
+    </message>
+    <message>
+        <source>%1 need %2 layers, but an MLP has at most %3; use more replicas, or a transformer</source>
+        <translation>%1 brauchen %2 Schichten, ein MLP hat aber höchstens %3; verwenden Sie mehr Replikate oder einen Transformer</translation>
+    </message>
+    <message>
+        <source>%1 need at least %2 layers (%3 widths), but the model has %4</source>
+        <translation>%1 brauchen mindestens %2 Schichten (%3 Breiten), das Modell hat aber %4</translation>
+    </message>
+    <message>
+        <source>must have one entry for each of the %1, but has %2</source>
+        <translation>braucht für %1 je einen Eintrag, hat aber %2</translation>
+    </message>
+    <message>
+        <source>must add up to the model&apos;s %1 layers, got %2</source>
+        <translation>muss zusammen die %1 Schichten des Modells ergeben, nicht %2</translation>
+    </message>
+    <message>
+        <source>must give every stage of an MLP at least 1 layer</source>
+        <translation>muss jeder Stufe eines MLP mindestens 1 Schicht geben</translation>
+    </message>
+    <message>
+        <source>must list even numbers, because tensor parallelism splits pairs of layers</source>
+        <translation>darf nur gerade Zahlen nennen, weil Tensor-Parallelität Paare von Schichten teilt</translation>
+    </message>
+    <message>
+        <source>a batch of %1 samples cannot be split evenly into %2 micro-batches</source>
+        <translation>Ein Batch von %1 Samples lässt sich nicht gleichmäßig in %2 Mikro-Batches teilen</translation>
+    </message>
+    <message>
+        <source>must be a multiple of the %1 stages for the interleaved schedule, got %2</source>
+        <translation>muss beim verschränkten Schedule ein Vielfaches der %1 Stufen sein, nicht %2</translation>
+    </message>
+    <message>
+        <source>must have one entry for each of the model&apos;s %1 layers, but has %2</source>
+        <translation>braucht einen Eintrag für jede der %1 Schichten des Modells, hat aber %2</translation>
+    </message>
+    <message>
+        <source>must cover the whole compute time: the fractions must add up to 1, got %1</source>
+        <translation>muss die ganze Rechenzeit abdecken: Die Anteile müssen zusammen 1 ergeben, nicht %1</translation>
+    </message>
+    <message>
+        <source>a model can be split only if its layers are known, not just its size</source>
+        <translation>Ein Modell lässt sich nur aufteilen, wenn neben der Größe auch die Schichten bekannt sind</translation>
+    </message>
+    <message>
+        <source>a pipeline accumulates gradients over its micro-batches instead</source>
+        <translation>Eine Pipeline akkumuliert die Gradienten stattdessen über ihre Mikro-Batches</translation>
+    </message>
+    <message>
+        <source>must be from 1 to 3</source>
+        <translation>muss zwischen 1 und 3 sein</translation>
+    </message>
+    <message>
+        <source>needs ZeRO stage 3</source>
+        <translation>braucht ZeRO-Stufe 3</translation>
+    </message>
+    <message>
+        <source>simulation requires an emulated network</source>
+        <translation>Eine Simulation braucht ein emuliertes Netz</translation>
+    </message>
+    <message>
+        <source>is too slow: the script would outlast the range of cluster time</source>
+        <translation>ist zu langsam: Das Skript würde den Bereich der Clusterzeit überschreiten</translation>
+    </message>
+    <message>
+        <source>a simulation cannot measure compute times</source>
+        <translation>Eine Simulation kann keine Rechenzeiten messen</translation>
+    </message>
+    <message>
+        <source>must be a message type that %1 sends: %2; got &quot;%3&quot;</source>
+        <translation>muss ein Nachrichtentyp sein, den %1 sendet: %2; nicht „%3“</translation>
+    </message>
+    <message>
+        <source>a sweep cannot be both simulated (--simulate, or &quot;simulate&quot; in its definition) and measured on shaped links (--shaped-links, or &quot;shaped_links&quot;)</source>
+        <translation>Ein Sweep kann nicht zugleich simuliert und auf gedrosselten Verbindungen gemessen werden</translation>
+    </message>
+    <message>
+        <source>cannot be varied on shaped links, where every run is measured</source>
+        <translation>lässt sich auf gedrosselten Verbindungen nicht variieren, weil dort jeder Lauf gemessen wird</translation>
+    </message>
+    <message>
+        <source>no run of this sweep can be measured: %1</source>
+        <translation>Kein Lauf dieses Sweeps lässt sich messen: %1</translation>
+    </message>
+    <message>
+        <source>%1 is not a figure exported from a sweep, so there is no sweep to rerun.</source>
+        <translation>%1 ist keine Abbildung aus einem Sweep, daher gibt es keinen Sweep zu wiederholen.</translation>
+    </message>
+    <message>
+        <source>&quot;%1,%2&quot; is ambiguous; give each value its own unit, and use commas only between values</source>
+        <translation>„%1,%2“ ist mehrdeutig; geben Sie jedem Wert seine Einheit und setzen Sie Kommas nur zwischen Werte</translation>
+    </message>
+    <message>
+        <source>%1 has more than 100,000 values</source>
+        <translation>%1 hat mehr als 100.000 Werte</translation>
+    </message>
+    <message>
+        <source>More than 100,000 runs: use fewer values or fewer repeats</source>
+        <translation>Mehr als 100.000 Läufe: Wählen Sie weniger Werte oder weniger Wiederholungen</translation>
+    </message>
+    <message>
+        <source>there is no scenario called &quot;%1&quot;</source>
+        <translation>Es gibt kein Szenario „%1“</translation>
+    </message>
+    <message>
+        <source>must be simulated, emulated or measured, got %1</source>
+        <translation>muss simulated, emulated oder measured sein, nicht %1</translation>
+    </message>
+    <message>
+        <source>lists the same value twice (%1). Remove the duplicate; to repeat a configuration, use more seeds</source>
+        <translation>nennt denselben Wert zweimal (%1). Entfernen Sie einen; für Wiederholungen verwenden Sie mehr Seeds</translation>
+    </message>
+    <message>
+        <source>%1 and %2</source>
+        <translation>%1 und %2</translation>
+    </message>
+    <message>
+        <source>must look like cluster.workers=2,4,8 or cluster.workers=2..8, got &quot;%1&quot;</source>
+        <translation>muss wie cluster.workers=2,4,8 oder cluster.workers=2..8 aussehen, nicht wie „%1“</translation>
+    </message>
+    <message>
+        <source>has an empty value between its commas</source>
+        <translation>hat zwischen zwei Kommas keinen Wert</translation>
+    </message>
+    <message>
+        <source>is varied twice; list all its values together</source>
+        <translation>wird zweimal variiert; nennen Sie alle Werte zusammen</translation>
+    </message>
+    <message>
+        <source>%1 has columns that do not match sweep.json.</source>
+        <translation>Die Spalten von %1 passen nicht zu sweep.json.</translation>
+    </message>
+    <message>
+        <source>there is no built-in scenario %1</source>
+        <translation>Es gibt kein eingebautes Szenario %1</translation>
+    </message>
+    <message>
+        <source>must be an object that maps each field path to a list of values</source>
+        <translation>muss ein Objekt sein, das jedem Feldpfad eine Liste von Werten zuordnet</translation>
+    </message>
+    <message>
+        <source>must be a list of at least one value</source>
+        <translation>muss eine Liste mit mindestens einem Wert sein</translation>
+    </message>
+    <message>
+        <source>must be a whole number from 1 to 10000</source>
+        <translation>muss eine ganze Zahl von 1 bis 10000 sein</translation>
+    </message>
+    <message>
+        <source>must be true or false</source>
+        <translation>muss true oder false sein</translation>
+    </message>
+    <message>
+        <source>must be one test_accuracy, such as 0.7, or one squared_gradient_norm</source>
+        <translation>muss entweder test_accuracy (etwa 0.7) oder squared_gradient_norm nennen</translation>
+    </message>
+    <message>
+        <source>must be above 0 and at most 1, such as 0.7 or 70%</source>
+        <translation>muss größer als 0 und höchstens 1 sein, etwa 0.7 oder 70%</translation>
+    </message>
+    <message>
+        <source>must be a number above 0</source>
+        <translation>muss eine Zahl größer als 0 sein</translation>
+    </message>
+    <message>
+        <source>must be 1. This file is not a sweep description; use the sweep.json from a sweep folder</source>
+        <translation>muss 1 sein. Diese Datei beschreibt keinen Sweep; verwenden Sie die Datei sweep.json aus dem Ordner eines Sweeps</translation>
+    </message>
+    <message>
+        <source>is not a field of a sweep</source>
+        <translation>ist kein Feld eines Sweeps</translation>
+    </message>
+    <message>
+        <source>must be the name of a built-in sweep, or empty</source>
+        <translation>muss der Name eines eingebauten Sweeps oder leer sein</translation>
+    </message>
+    <message>
+        <source>The prediction ignores this run&apos;s faults and live changes, so their effect appears as prediction error.</source>
+        <translation>Die Vorhersage ignoriert die Störungen und Live-Änderungen dieses Laufs; ihre Wirkung erscheint als Vorhersagefehler.</translation>
+    </message>
+    <message>
+        <source>This calibration has no link measurement, so the prediction uses the scenario&apos;s bandwidth and latency. Run ringside-cli calibrate to measure them.</source>
+        <translation>Diese Kalibrierung hat keine Link-Messung; die Vorhersage nutzt Bandbreite und Latenz des Szenarios. ringside-cli calibrate misst sie.</translation>
+    </message>
+    <message>
+        <source>stated in the scenario</source>
+        <translation>im Szenario angegeben</translation>
+    </message>
+    <message>
+        <source>The run used shaped links. This time includes its start-up, which the points of Measure exclude.</source>
+        <translation>Der Lauf nutzte gedrosselte Verbindungen. Diese Zeit enthält seinen Anlauf, die Punkte von „Messen“ dagegen nicht.</translation>
+    </message>
+    <message>
+        <source>The computer was busy, which can look like a slower link.</source>
+        <translation>Der Computer war ausgelastet, was wie eine langsamere Verbindung aussehen kann.</translation>
+    </message>
+    <message>
+        <source>On one computer, computing and communication use the same cores, so the difference cannot be split into causes.</source>
+        <translation>Auf einem einzelnen Rechner nutzen Berechnung und Kommunikation dieselben Kerne. Die Differenz lässt sich daher nicht nach Ursachen aufteilen.</translation>
+    </message>
+    <message>
+        <source>measured on all workers at once before the run began, the slowest of them</source>
+        <translation>vor dem Lauf auf allen Workern zugleich gemessen, die des langsamsten</translation>
+    </message>
+    <message>
+        <source>Each link was measured separately before the run. If workers share CPUs or links, the run is slower than predicted.</source>
+        <translation>Jeder Link wurde vor dem Lauf einzeln gemessen. Teilen sich Worker CPUs oder Links, ist der Lauf langsamer als vorhergesagt.</translation>
+    </message>
+    <message>
+        <source>Gradients are compressed but the pulled weights are not, so compression can at most halve the step time. With several servers the prediction is approximate.</source>
+        <translation>Gradienten werden komprimiert, die geholten Gewichte nicht; Kompression kann die Schrittzeit daher höchstens halbieren. Mit mehreren Servern ist die Vorhersage eine Näherung.</translation>
+    </message>
+    <message>
+        <source>%1 has no complete step to animate.</source>
+        <translation>%1 hat keinen vollständigen Schritt, der sich animieren ließe.</translation>
+    </message>
+    <message>
+        <source>spans more than 1000 steps of %1</source>
+        <translation>Der Bereich umfasst mehr als 1000 Schritte von %1</translation>
+    </message>
+    <message>
+        <source>%1 has no complete step to show.</source>
+        <translation>%1 hat keinen vollständigen Schritt, der sich zeigen ließe.</translation>
+    </message>
+    <message>
+        <source>must be from 0 to 64, got %1</source>
+        <translation>muss zwischen 0 und 64 sein, nicht %1</translation>
+    </message>
+    <message>
+        <source>%1 is a mixture of experts, which Ringside does not model</source>
+        <translation>%1 ist ein Mixture-of-Experts-Modell, das Ringside nicht modelliert</translation>
+    </message>
+    <message>
+        <source>%1 is a multimodal model. To study its language model alone, save text_config as a file of its own</source>
+        <translation>%1 ist ein multimodales Modell. Um nur sein Sprachmodell zu untersuchen, speichern Sie text_config als eigene Datei</translation>
+    </message>
+    <message>
+        <source>%1 is not supported: its %2 shows that it is not a plain dense decoder</source>
+        <translation>%1 wird nicht unterstützt: %2 zeigt, dass es kein einfacher dichter Decoder ist</translation>
+    </message>
+    <message>
+        <source>%1 is not supported, and Llama&apos;s shape is not assumed because %2. If it has the shape of a supported type, change model_type to that type: %3</source>
+        <translation>%1 wird nicht unterstützt, und die Form von Llama wird nicht angenommen: %2. Wenn das Modell die Form eines unterstützten Typs hat, setzen Sie model_type auf diesen Typ: %3</translation>
+    </message>
+    <message>
+        <source>must be a number or null, got %1</source>
+        <translation>muss eine Zahl oder null sein, ist aber %1</translation>
+    </message>
+    <message>
+        <source>communication not hidden by the backward pass or the next forward pass; T is the step time</source>
+        <translation>Kommunikation, die weder Backward- noch nächster Forward-Pass verdecken; T ist die Schrittzeit</translation>
+    </message>
+    <message>
+        <source>The formula ignores this scenario&apos;s stragglers, so real steps take longer.</source>
+        <translation>Die Formel ignoriert die Straggler dieses Szenarios; echte Schritte dauern länger.</translation>
+    </message>
+    <message>
+        <source>Compute times differ between workers or steps; the formula uses their mean.</source>
+        <translation>Die Rechenzeiten unterscheiden sich zwischen Workern oder Schritten; die Formel nimmt ihr Mittel.</translation>
+    </message>
+    <message>
+        <source>The formula assumes identical links, but some nodes in this scenario have their own link settings.</source>
+        <translation>Die Formel nimmt gleiche Links an, aber manche Knoten dieses Szenarios weichen ab.</translation>
+    </message>
+    <message>
+        <source>The formula ignores jitter, which delays every step that waits for several messages.</source>
+        <translation>Die Formel ignoriert Jitter, der jeden Schritt verzögert, der auf mehrere Nachrichten wartet.</translation>
+    </message>
+    <message>
+        <source>The formula ignores packet loss and retransmission timeouts.</source>
+        <translation>Die Formel ignoriert Paketverlust und Timeouts.</translation>
+    </message>
+    <message>
+        <source>The formula ignores this scenario&apos;s planned faults.</source>
+        <translation>Die Formel ignoriert die geplanten Störungen dieses Szenarios.</translation>
+    </message>
+    <message>
+        <source>The formula uses the initial settings and ignores changes planned during the run.</source>
+        <translation>Die Formel nutzt die Anfangseinstellungen und ignoriert geplante Änderungen während des Laufs.</translation>
+    </message>
+    <message>
+        <source>The formula ignores full rounds, which wait for all workers.</source>
+        <translation>Die Formel ignoriert volle Runden, die auf alle Worker warten.</translation>
+    </message>
+    <message>
+        <source>The formula ignores the time and traffic of model synchronization.</source>
+        <translation>Die Formel ignoriert Zeit und Datenverkehr der Modellsynchronisierung.</translation>
+    </message>
+    <message>
+        <source>The quorum is adaptive; the formula uses its initial value.</source>
+        <translation>Das Quorum ist adaptiv; die Formel nutzt den Anfangswert.</translation>
+    </message>
+    <message>
+        <source>The network is not emulated, so its real bandwidth and latency may differ from the scenario&apos;s values, which the formula uses.</source>
+        <translation>Das Netzwerk wird nicht emuliert; seine echte Bandbreite und Latenz können daher von den Werten des Szenarios abweichen, mit denen die Formel rechnet.</translation>
+    </message>
+    <message>
+        <source>The model cannot be split like this, so the formula uses the nearest valid split.</source>
+        <translation>So lässt sich das Modell nicht aufteilen; die Formel verwendet die nächste gültige Aufteilung.</translation>
+    </message>
+    <message>
+        <source>the ring forwards chunks while the straggler computes, which saves time h (at most w-2 latencies per step)</source>
+        <translation>Zeitgewinn h durch Weiterleiten, während der Straggler rechnet, höchstens (w-2) alpha pro Schritt</translation>
+    </message>
+    <message>
+        <source>pull: each server sends its shard to every worker</source>
+        <translation>Pull: Jeder Server sendet seinen Shard an jeden Worker</translation>
+    </message>
+    <message>
+        <source>push: each server receives its shard of every gradient</source>
+        <translation>Push: Jeder Server empfängt seinen Shard jedes Gradienten</translation>
+    </message>
+    <message>
+        <source>workers receive the weights one packet (sigma bytes) apart, so some can push early</source>
+        <translation>Pulls enden im Abstand eines Pakets (sigma Bytes), daher beginnen die ersten Pushes früher</translation>
+    </message>
+    <message>
+        <source>the servers take turns on each worker&apos;s link, one packet (s bytes) at a time</source>
+        <translation>die Server wechseln sich auf dem Link jedes Workers paketweise ab (je s Bytes)</translation>
+    </message>
+    <message>
+        <source>pull: limited by the slower of a worker&apos;s link and the busiest server, which holds fraction f of the weights</source>
+        <translation>Pull: begrenzt durch den größten Shard (Anteil f der Gewichte) oder den Link eines Workers</translation>
+    </message>
+    <message>
+        <source>pull: limited by the server&apos;s or the worker&apos;s link, whichever takes longer</source>
+        <translation>Pull: begrenzt durch den Link des Servers oder des Workers, je nachdem, was länger dauert</translation>
+    </message>
+    <message>
+        <source>push: sending gradients takes as long as pulling weights</source>
+        <translation>Push: dauert so lange wie der Pull der Gewichte</translation>
+    </message>
+    <message>
+        <source>push: workers send compressed gradients (p bytes), partly while others pull their last packet (sigma bytes)</source>
+        <translation>Push: Worker senden komprimierte Gradienten (p Bytes), teils während andere noch ihr letztes Paket (sigma Bytes) empfangen</translation>
+    </message>
+    <message>
+        <source>one latency for the pull and one for the push</source>
+        <translation>eine Latenz für den Pull und eine für den Push</translation>
+    </message>
+    <message>
+        <source>all workers wait for the server&apos;s update</source>
+        <translation>alle warten auf das Update des Servers</translation>
+    </message>
+    <message>
+        <source>allgather of the compressed gradients, p bytes each</source>
+        <translation>Allgather der komprimierten Gradienten mit je p Bytes</translation>
+    </message>
+    <message>
+        <source>one latency per hop</source>
+        <translation>eine Latenz pro Hop</translation>
+    </message>
+    <message>
+        <source>faster workers push more often; h is the harmonic mean of the workers&apos; step times, and cycle is the step time at compute time t_c</source>
+        <translation>schnellere Worker pushen öfter; h ist das harmonische Mittel ihrer Schrittzeiten, cycle die Schrittzeit bei Rechenzeit t_c</translation>
+    </message>
+    <message>
+        <source>the epoch ends when the slowest worker finishes its K steps</source>
+        <translation>die Epoche endet mit dem K-ten Push des langsamsten Workers</translation>
+    </message>
+    <message>
+        <source>the slowest worker competes with the others for the server&apos;s link; cycle is that worker&apos;s step time</source>
+        <translation>der langsamste Worker konkurriert mit den anderen um den Link des Servers; cycle ist seine Schrittzeit</translation>
+    </message>
+    <message>
+        <source>the full gradient is sent to every other worker</source>
+        <translation>der ganze Gradient an jeden der anderen</translation>
+    </message>
+    <message>
+        <source>a compressed gradient of p bytes is sent to every other worker</source>
+        <translation>ein komprimierter Gradient von p Bytes geht an jeden anderen Worker</translation>
+    </message>
+    <message>
+        <source>messages are sent in parallel, so latency counts once</source>
+        <translation>Nachrichten laufen parallel, die Latenz zählt einmal</translation>
+    </message>
+    <message>
+        <source>reduce-scatter, then allgather: w-1 hops each</source>
+        <translation>Reduce-Scatter, dann Allgather: je w-1 Hops</translation>
+    </message>
+    <message>
+        <source>N ring allreduces of the weights per epoch: one every H steps, and one after the last step</source>
+        <translation>N Ring-Allreduces der Gewichte pro Epoche: einer alle H Schritte und einer nach dem letzten Schritt</translation>
+    </message>
+    <message>
+        <source>waiting for the slowest worker of each period; h is its mean compute time over the H steps</source>
+        <translation>Warten auf den langsamsten Worker jeder Periode; h ist seine mittlere Rechenzeit über die H Schritte</translation>
+    </message>
+    <message>
+        <source>communication not hidden by computation</source>
+        <translation>Kommunikation, die das Rechnen nicht verdeckt</translation>
+    </message>
+    <message>
+        <source>each worker sends all its weights to one peer</source>
+        <translation>jeder Worker sendet alle seine Gewichte an einen Partner</translation>
+    </message>
+    <message>
+        <source>each worker sends all its weights to each ring neighbour</source>
+        <translation>jeder Worker sendet alle Gewichte an jeden Nachbarn im Ring</translation>
+    </message>
+    <message>
+        <source>waiting for slower neighbours; h is the step time on links that take no time</source>
+        <translation>Warten auf langsamere Nachbarn; h ist die Schrittzeit bei Links ohne Übertragungszeit</translation>
+    </message>
+    <message>
+        <source>push: the whole gradient crosses the worker&apos;s link</source>
+        <translation>Push: Der ganze Gradient läuft über den Link des Workers</translation>
+    </message>
+    <message>
+        <source>pull: the worker waits for the last shard of the weights</source>
+        <translation>Pull: Der Worker wartet auf den letzten Shard der Gewichte</translation>
+    </message>
+    <message>
+        <source>one latency for the push and one for the pull</source>
+        <translation>eine Latenz für den Push und eine für den Pull</translation>
+    </message>
+    <message>
+        <source>the server applies the pushed gradient</source>
+        <translation>der Server wendet den Gradienten an</translation>
+    </message>
+    <message>
+        <source>pushes queue at the server, which is the bottleneck; cycle is the step time without queueing</source>
+        <translation>Pushes stehen am Server an, der der Engpass ist; cycle ist die Schrittzeit ohne Anstehen</translation>
+    </message>
+    <message>
+        <source>a round begins when the first worker is ready</source>
+        <translation>eine Runde beginnt, wenn der erste Worker bereit ist</translation>
+    </message>
+    <message>
+        <source>a round begins when a randomly chosen worker is ready</source>
+        <translation>eine Runde beginnt, wenn ihr zufällig gewählter Initiator bereit ist</translation>
+    </message>
+    <message>
+        <source>a round begins when Q workers (the quorum) are ready</source>
+        <translation>eine Runde beginnt, wenn Q Worker bereit sind</translation>
+    </message>
+    <message>
+        <source>notifying all workers that the round has started (upper bound)</source>
+        <translation>obere Schranke für den Broadcast des Rundenstarts</translation>
+    </message>
+    <message>
+        <source>activation window: workers that are still computing delay their contributions (upper bound)</source>
+        <translation>Aktivierungsfenster: Worker, die noch rechnen, verzögern ihren Beitrag (obere Schranke)</translation>
+    </message>
+    <message>
+        <source>each worker reports that it is ready, so the quorum can be counted</source>
+        <translation>bereite Worker melden sich beim Worker, der das Quorum zählt</translation>
+    </message>
+    <message>
+        <source>in each hop, pairs of workers exchange full-size partial sums</source>
+        <translation>Partner tauschen in jedem Hop eine Teilsumme in Gradientengröße</translation>
+    </message>
+    <message>
+        <source>ring allreduce of the available gradients</source>
+        <translation>Ring-Allreduce der verfügbaren Gradienten</translation>
+    </message>
+    <message>
+        <source>Gradients are compressed but the pulled weights are not, so compression can at most halve the step time.</source>
+        <translation>Gradienten werden komprimiert, die geholten Gewichte nicht; Kompression kann die Schrittzeit daher höchstens halbieren.</translation>
+    </message>
+    <message>
+        <source>Eq. 8 of arXiv 1909.02061 covers one server. For S servers, we assume that each worker gets S times the bandwidth.</source>
+        <translation>Gl. 8 aus arXiv 1909.02061 gilt für einen Server. Bei S Servern nehmen wir die S-fache Bandbreite pro Worker an.</translation>
+    </message>
+    <message>
+        <source>With fewer workers than servers, the formula can be off by the transfer time of one or two packets.</source>
+        <translation>Bei weniger Workern als Servern kann die Formel um die Übertragungszeit von ein bis zwei Paketen abweichen.</translation>
+    </message>
+    <message>
+        <source>reduce-scatter: each chunk goes to the worker that sums it</source>
+        <translation>Reduce-Scatter: Jeder Chunk geht an seinen Besitzer</translation>
+    </message>
+    <message>
+        <source>allgather: each worker sends its summed chunk to all others</source>
+        <translation>Allgather: Jeder Besitzer sendet seinen reduzierten Chunk an alle</translation>
+    </message>
+    <message>
+        <source>one latency per phase</source>
+        <translation>eine Latenz pro Phase</translation>
+    </message>
+    <message>
+        <source>w is not a power of two, so each extra worker sends its gradient to a partner and receives the sum</source>
+        <translation>die Worker-Zahl ist keine Zweierpotenz, daher nimmt jeder überzählige Worker über einen Partner teil</translation>
+    </message>
+    <message>
+        <source>reduce-scatter by recursive halving, then allgather by doubling</source>
+        <translation>Reduce-Scatter durch Halbieren, dann Allgather durch Verdoppeln</translation>
+    </message>
+    <message>
+        <source>arXiv 1909.02061 has no equation for this architecture. Ringside&apos;s formula describes the steady state.</source>
+        <translation>arXiv 1909.02061 hat für diese Architektur keine Gleichung. Die Formel beschreibt den eingeschwungenen Zustand.</translation>
+    </message>
+    <message>
+        <source>Eq. 10 of arXiv 1909.02061 counts only 1/w of the gradient, but each of the w workers pushes its whole gradient. We assume that Eqs. 9 and 10 give the time per step.</source>
+        <translation>In arXiv 1909.02061 sendet Gl. 10 nur 1/w des Gradienten, aber jeder Worker muss ihn ganz senden. Wir deuten Gl. 9 und 10 als Kosten pro Schritt.</translation>
+    </message>
+    <message>
+        <source>Only the gradient push overlaps computation. The formula can be off by the transfer time of one or two packets.</source>
+        <translation>Nur der Push überlappt das Rechnen. Die Formel kann um die Übertragungszeit von ein bis zwei Paketen abweichen.</translation>
+    </message>
+    <message>
+        <source>Eqs. 16-18 of arXiv 1909.02061 describe an exchange of chunks (p2p-sharded). Here, each worker sends its full gradient to all others.</source>
+        <translation>Gl. 16-18 aus arXiv 1909.02061 beschreiben einen Austausch von Chunks (p2p-sharded). Hier sendet jeder Worker seinen ganzen Gradienten an alle anderen.</translation>
+    </message>
+    <message>
+        <source>Eqs. 16-18 of arXiv 1909.02061 describe this architecture. They omit only the latency.</source>
+        <translation>Gl. 16-18 aus arXiv 1909.02061 beschreiben diese Architektur. Ihnen fehlt nur die Latenz.</translation>
+    </message>
+    <message>
+        <source>In arXiv 1909.02061, Eq. 21 counts one allreduce per epoch, but training needs one per step.</source>
+        <translation>In arXiv 1909.02061 zählt Gl. 21 ein Allreduce pro Epoche, es gibt aber eines pro Schritt.</translation>
+    </message>
+    <message>
+        <source>The worker count is not a power of two. Traffic is shown for the busiest worker, and the formula can be off by 25 %.</source>
+        <translation>Die Worker-Zahl ist keine Zweierpotenz. Die Datenmenge gilt für den größten Sender, und die Formel kann um 25 % abweichen.</translation>
+    </message>
+    <message>
+        <source>The worker count is not a power of two. Traffic is shown for the busiest worker, and the first step takes slightly longer than predicted.</source>
+        <translation>Die Zahl der Worker ist keine Zweierpotenz: Die Bytes sind die des meistbeschäftigten Workers, und der erste Schritt dauert etwas länger als die Formel.</translation>
+    </message>
+    <message>
+        <source>The formula is accurate to about 20 %. It is exact when latency dominates, the worker count is a power of two, and each tree sends one chunk.</source>
+        <translation>Die Formel stimmt auf etwa 20 %. Sie ist exakt, wenn die Latenz dominiert, die Worker-Zahl eine Zweierpotenz ist und jeder Baum einen Chunk sendet.</translation>
+    </message>
+    <message>
+        <source>The formula does not cover contention between the two trees.</source>
+        <translation>Die Formel berücksichtigt die Konkurrenz der beiden Bäume nicht.</translation>
+    </message>
+    <message>
+        <source>formula_table.cpp lacks this architecture</source>
+        <translation>Diese Architektur fehlt in formula_table.cpp</translation>
+    </message>
+    <message>
+        <source>the p stages and t tensor ranks of a replica share the computation of each batch</source>
+        <translation>die p Stufen und t Tensor-Ränge eines Replikats teilen sich die Berechnung jedes Batches</translation>
+    </message>
+    <message>
+        <source>forward passes that are repeated to save memory</source>
+        <translation>Vorwärtsdurchläufe, die wiederholt werden, um Speicher zu sparen</translation>
+    </message>
+    <message>
+        <source>the model is split unevenly, and the busiest worker computes for t_max per step</source>
+        <translation>das Modell ist ungleich aufgeteilt; der am stärksten belastete Worker rechnet t_max pro Schritt</translation>
+    </message>
+    <message>
+        <source>pipeline bubble: stages are idle while the pipeline fills and drains</source>
+        <translation>Pipeline-Blase: Stufen stehen still, während sich die Pipeline füllt und leert</translation>
+    </message>
+    <message>
+        <source>waiting for the slowest worker of each step</source>
+        <translation>Warten auf den langsamsten Worker jedes Schritts</translation>
+    </message>
+    <message>
+        <source>activations and their gradients, A bytes each, cross between stages on the critical path</source>
+        <translation>Aktivierungen und ihre Gradienten (je A Byte) wechseln auf dem kritischen Pfad die Stufe</translation>
+    </message>
+    <message>
+        <source>micro-batches queue for a link that is slower than the stages</source>
+        <translation>Mikro-Batches stauen sich vor einer Verbindung, die langsamer ist als die Stufen</translation>
+    </message>
+    <message>
+        <source>tensor allreduces lengthen the passes on the critical path</source>
+        <translation>Tensor-Allreduces verlängern die Passes auf dem kritischen Pfad</translation>
+    </message>
+    <message>
+        <source>the L layers need L-1 ring allreduces of activations or their gradients, A bytes on average</source>
+        <translation>die L Schichten brauchen L-1 Ring-Allreduces von Aktivierungen oder deren Gradienten, im Mittel A Byte</translation>
+    </message>
+    <message>
+        <source>ring allreduce of the first worker&apos;s gradient (W_1 bytes) among the d replicas</source>
+        <translation>Ring-Allreduce des Gradienten des ersten Workers (W_1 Byte) über die d Replikate</translation>
+    </message>
+    <message>
+        <source>a later stage has more parameters, and its allreduce delays the next step by time h</source>
+        <translation>eine spätere Stufe hat mehr Parameter; ihr Allreduce verzögert den nächsten Schritt um die Zeit h</translation>
+    </message>
+    <message>
+        <source>The formula of this pipeline schedule does not cover stages of unequal length.</source>
+        <translation>Die Formel dieses Pipeline-Schedules berücksichtigt keine ungleich langen Stufen.</translation>
+    </message>
+    <message>
+        <source>The ZB-H1 formula does not cover weight gradients that take longer than the forward pass or the input gradient.</source>
+        <translation>Die ZB-H1-Formel gilt nicht, wenn der Gewichtsgradient länger dauert als der Forward-Pass oder der Eingabegradient.</translation>
+    </message>
+    <message>
+        <source>The 1F1B formula is a lower bound, because activations and gradients compete for the same links.</source>
+        <translation>Die 1F1B-Formel ist eine untere Schranke, weil Aktivierungen und Gradienten um dieselben Verbindungen konkurrieren.</translation>
+    </message>
+    <message>
+        <source>The 1F1B formula does not cover different latencies between the stages.</source>
+        <translation>Die 1F1B-Formel berücksichtigt keine unterschiedlichen Latenzen zwischen den Stufen.</translation>
+    </message>
+    <message>
+        <source>The formula of this pipeline schedule only estimates the time of messages between stages.</source>
+        <translation>Die Formel dieses Pipeline-Schedules schätzt die Dauer der Nachrichten zwischen den Stufen nur.</translation>
+    </message>
+    <message>
+        <source>The formula does not cover allreduces that overlap the messages and passes of other stages.</source>
+        <translation>Die Formel berücksichtigt keine Allreduces, die sich mit Nachrichten und Passes anderer Stufen überlappen.</translation>
+    </message>
+    <message>
+        <source>A step has m micro-batches, and each worker has v virtual stages. A stage&apos;s time per micro-batch is t_F forward and t_B = t_I + t_W backward, for the input and weight gradients.</source>
+        <translation>Ein Schritt hat m Mikro-Batches, jeder Worker v virtuelle Stufen. Pro Mikro-Batch braucht eine Stufe vorwärts t_F und rückwärts t_B = t_I + t_W für Eingabe- und Gewichtsgradient.</translation>
+    </message>
+    <message>
+        <source>For messages between racks, B and alpha are the inter-rack bandwidth per worker and the inter-rack latency. A shared uplink is divided among the workers that cross it together.</source>
+        <translation>Für Nachrichten zwischen Racks sind B und alpha die Bandbreite pro Worker und die Latenz zwischen den Racks. Einen gemeinsamen Uplink teilen sich die Worker, die ihn gleichzeitig nutzen.</translation>
+    </message>
+    <message>
+        <source>Assumes that all workers start each round together (architecture.barrier_each_round). Otherwise, rounds can run only as fast as the workers produce gradients.</source>
+        <translation>Setzt voraus, dass alle Worker jede Runde gemeinsam beginnen (architecture.barrier_each_round). Ohne diese Barriere begrenzt ihre gesamte Rechenleistung die Rundenrate.</translation>
+    </message>
+    <message>
+        <source>Assumes that all workers start each round together (architecture.barrier_each_round). Without that barrier, rounds take longer: the worker chosen to start a round may still be computing a stale gradient.</source>
+        <translation>Setzt voraus, dass alle Worker jede Runde gemeinsam beginnen (architecture.barrier_each_round). Ohne diese Barriere dauern Runden länger: Der Initiator rechnet eventuell noch an einem veralteten Gradienten.</translation>
+    </message>
+    <message>
+        <source>Assumes that all workers start each round together (architecture.barrier_each_round).</source>
+        <translation>Setzt voraus, dass alle Worker jede Runde gemeinsam beginnen (architecture.barrier_each_round).</translation>
+    </message>
+    <message>
+        <source>A synchronous step waits for the slowest worker.</source>
+        <translation>Ein synchroner Schritt wartet auf den langsamsten Worker.</translation>
+    </message>
+    <message>
+        <source>each of the G buckets needs its own collective operation, which pays the latency n times</source>
+        <translation>jeder der G Buckets ist eine eigene Kollektivoperation mit n Latenzen</translation>
+    </message>
+    <message>
+        <source>overlapping communication with both passes saves time h per step</source>
+        <translation>die Überlappung der Kommunikation mit beiden Pässen spart pro Schritt die Zeit h</translation>
+    </message>
+    <message>
+        <source>overlapping communication with the backward pass saves time h per step</source>
+        <translation>die Überlappung von Kommunikation und Backward-Pass spart pro Schritt die Zeit h</translation>
+    </message>
+    <message>
+        <source>With gradient accumulation, t_c in the formula is the compute time of all batches of a step.</source>
+        <translation>Mit Gradientenakkumulation ist t_c in der Formel die Rechenzeit aller Batches eines Schritts.</translation>
+    </message>
+    <message>
+        <source>The time h saved by overlap assumes that layers are sent in the order of the backward pass.</source>
+        <translation>Die durch Überlappung gesparte Zeit h setzt voraus, dass die Schichten in der Reihenfolge des Backward-Pass gesendet werden.</translation>
+    </message>
+    <message>
+        <source>The step time T has no closed form, so Ringside computes it message by message for one link. T is exact if all workers and links are identical.</source>
+        <translation>Die Schrittzeit T hat keine geschlossene Form und folgt aus dem Sendeplan eines Links. Sie ist bei gleichen Workern und Links exakt.</translation>
+    </message>
+    <message>
+        <source>The formula assumes equal chunks, but this model&apos;s parameters do not divide evenly.</source>
+        <translation>Die Parameter lassen sich nicht gleichmäßig teilen; die Formel nimmt gleiche Chunks an.</translation>
+    </message>
+    <message>
+        <source>our reading</source>
+        <translation>unsere Lesart</translation>
+    </message>
+    <message>
+        <source>pull of all weights, Eq. 9</source>
+        <translation>Pull aller Gewichte, Gl. 9</translation>
+    </message>
+    <message>
+        <source>push of only 1/w of the gradient, Eq. 10</source>
+        <translation>Push von nur 1/w des Gradienten, Gl. 10</translation>
+    </message>
+    <message>
+        <source>1/w of the gradient is sent over a shared link, Eqs. 16 and 17</source>
+        <translation>eine Nachricht mit W/w auf geteiltem Link, Gl. 16 und 17</translation>
+    </message>
+    <message>
+        <source>only one allreduce per epoch, Eq. 20</source>
+        <translation>nur ein Allreduce pro Epoche, Gl. 20</translation>
+    </message>
+    <message>
+        <source>the links between racks (bandwidth B&apos;) are the bottleneck for every chunk</source>
+        <translation>die Links zwischen den Racks (Bandbreite B&apos;) sind für jeden Chunk der Engpass</translation>
+    </message>
+    <message>
+        <source>the links within racks are the bottleneck for every chunk</source>
+        <translation>die Links innerhalb der Racks sind für jeden Chunk der Engpass</translation>
+    </message>
+    <message>
+        <source>transfer time of all hops; R of the ring&apos;s w links connect racks, with bandwidth B&apos; and latency alpha&apos;</source>
+        <translation>Übertragungszeit aller Hops; R der w Links des Rings verbinden Racks, mit Bandbreite B&apos; und Latenz alpha&apos;</translation>
+    </message>
+    <message>
+        <source>reduce-scatter and allgather within each rack of g workers</source>
+        <translation>Reduce-Scatter und Allgather in jedem Rack mit g Workern</translation>
+    </message>
+    <message>
+        <source>allreduce of each worker&apos;s chunk across the R racks; B&apos; is the inter-rack bandwidth per worker</source>
+        <translation>Allreduce des Chunks jedes Workers über die R Racks; B&apos; ist die Bandbreite pro Worker zwischen den Racks</translation>
+    </message>
+    <message>
+        <source>one inter-rack latency per hop</source>
+        <translation>eine Latenz zwischen Racks pro Hop</translation>
+    </message>
+    <message>
+        <source>the busiest link limits the trees between the R racks or the chain of g workers in each</source>
+        <translation>der am stärksten belastete Link begrenzt die Bäume zwischen den R Racks oder die Kette der g Worker in jedem Rack</translation>
+    </message>
+    <message>
+        <source>pipeline fill: the first of n chunks crosses the whole tree</source>
+        <translation>Füllen der Pipeline: Der erste von n Chunks durchläuft den ganzen Baum</translation>
+    </message>
+    <message>
+        <source>one latency per tree level, up and down</source>
+        <translation>eine Latenz pro Baumebene, auf- und abwärts</translation>
+    </message>
+    <message>
+        <source>both trees reduce and broadcast over the same link</source>
+        <translation>Reduce und Broadcast in beiden Bäumen über einen Link</translation>
+    </message>
+    <message>
+        <source>, for each of the k accumulated batches</source>
+        <translation>, für jeden der k akkumulierten Batches</translation>
+    </message>
+    <message>
+        <source>forward pass: allgather of each FSDP unit&apos;s weights</source>
+        <translation>Forward-Pass: Allgather der Gewichte jeder FSDP-Einheit</translation>
+    </message>
+    <message>
+        <source>after the update: allgather of each unit&apos;s weights</source>
+        <translation>nach dem Update: Allgather der Gewichte jeder Einheit</translation>
+    </message>
+    <message>
+        <source>backward pass: weights are gathered again, except those of the last FSDP unit (fraction f of the model)</source>
+        <translation>Backward-Pass: erneut Allgather, außer für die letzte FSDP-Einheit (Anteil f der Gewichte)</translation>
+    </message>
+    <message>
+        <source>reduce-scatter of the gradient</source>
+        <translation>Reduce-Scatter des Gradienten</translation>
+    </message>
+    <message>
+        <source>one latency per hop for each of the G FSDP units</source>
+        <translation>eine Latenz pro Hop für jede der G FSDP-Einheiten</translation>
+    </message>
+    <message>
+        <source>allgathers and reduce-scatters of all FSDP units; t_hop is the mean transfer time in the ring through all racks</source>
+        <translation>Allgathers und Reduce-Scatters aller FSDP-Einheiten; t_hop ist die mittlere Übertragungszeit im Ring durch alle Racks</translation>
+    </message>
+    <message>
+        <source>overlapping communication with the forward and backward passes saves time h per step</source>
+        <translation>die Überlappung der Kommunikation mit Forward- und Backward-Pass spart pro Schritt die Zeit h</translation>
+    </message>
+    <message>
+        <source>waiting for the slowest worker; receiving the other gradients meanwhile saves time h</source>
+        <translation>Warten auf den langsamsten Worker, abzüglich der Zeit h für den Empfang der anderen Gradienten</translation>
+    </message>
+    <message>
+        <source>the passes and the update, as a mean of the stages</source>
+        <translation>die Durchläufe und das Update, gemittelt über die Stufen</translation>
+    </message>
+    <message>
+        <source>activations and their gradients cross between stages</source>
+        <translation>Aktivierungen und ihre Gradienten wechseln die Stufe</translation>
+    </message>
+    <message>
+        <source>the part of the exchange among the replicas that the passes do not hide</source>
+        <translation>der Teil des Austauschs zwischen den Replikaten, den die Durchläufe nicht verbergen</translation>
+    </message>
+    <message>
+        <source>, and the GPUs would exceed their peak FLOP/s</source>
+        <translation>, und die GPUs überschritten ihre maximalen FLOP/s</translation>
+    </message>
+    <message>
+        <source>. Check the unit, the layout and the global batch.</source>
+        <translation>. Prüfen Sie die Einheit, das Layout und den globalen Batch.</translation>
+    </message>
+    <message>
+        <source>A transformer&apos;s times come from efficiencies that were fitted to published runs.</source>
+        <translation>Die Zeiten eines Transformers beruhen auf Wirkungsgraden, die an veröffentlichte Läufe angepasst wurden.</translation>
+    </message>
+    <message>
+        <source>We know of no equation for this architecture in arXiv 1909.02061.</source>
+        <translation>Wir kennen in arXiv 1909.02061 keine Gleichung für diese Architektur.</translation>
+    </message>
+    <message>
+        <source>The time h saved by overlap depends on when each gradient bucket is ready. The published equations have no overlap term.</source>
+        <translation>Der Zeitgewinn h durch Überlappung hängt davon ab, wann jeder Bucket fertig ist. Die publizierten Gleichungen haben keinen Term für Überlappung.</translation>
+    </message>
+    <message>
+        <source>it is longer than %1 bytes</source>
+        <translation>Die Datei ist größer als %1 Bytes</translation>
+    </message>
+    <message>
+        <source>it is empty</source>
+        <translation>Die Datei ist leer</translation>
+    </message>
+    <message>
+        <source>%1 has no Ringside metadata: it was not exported by Ringside, or another program has rewritten it.</source>
+        <translation>%1 hat keine Ringside-Metadaten: Die Datei wurde nicht von Ringside exportiert oder von einem anderen Programm umgeschrieben.</translation>
+    </message>
+    <message>
+        <source>%1 does not exist any more.</source>
+        <translation>%1 gibt es nicht mehr.</translation>
+    </message>
+    <message>
+        <source>The folder %1 could not be created: %2.</source>
+        <translation>Der Ordner %1 konnte nicht angelegt werden: %2.</translation>
+    </message>
+    <message>
+        <source>%1 is not supported with unread keys that look like a size or a loop over layers: %2. Delete a key if it does not change the model&apos;s shape</source>
+        <translation>%1 wird mit ungelesenen Schlüsseln, die wie eine Größe oder eine Schleife über Schichten aussehen, nicht unterstützt: %2. Löschen Sie einen Schlüssel, wenn er die Form des Modells nicht ändert</translation>
+    </message>
+    <message>
+        <source>, or rename it if it replaces one of these defaults: %1</source>
+        <translation>, oder benennen Sie ihn um, wenn er einen dieser Standardwerte ersetzt: %1</translation>
+    </message>
+    <message>
+        <source>must be two numbers %1, got %2</source>
+        <translation>muss aus zwei Zahlen %1 bestehen, nicht %2</translation>
+    </message>
+    <message>
+        <source>must have at most %1 entries, got %2</source>
+        <translation>darf höchstens %1 Einträge haben, nicht %2</translation>
+    </message>
+    <message>
+        <source>This web page does not contain a Ringside run.</source>
+        <translation>Diese Webseite enthält keinen Ringside-Lauf.</translation>
+    </message>
+    <message>
+        <source>has no entry &quot;%1&quot;. Indices start at 0; use index %2 to append an entry</source>
+        <translation>hat keinen Eintrag „%1“. Die Indizes beginnen bei 0; mit Index %2 hängen Sie einen Eintrag an</translation>
+    </message>
+    <message>
+        <source>%1 is ambiguous; append a unit, such as ms or s</source>
+        <translation>%1 ist mehrdeutig; hängen Sie eine Einheit an, etwa ms oder s</translation>
+    </message>
+    <message>
+        <source>Cannot read %1: %2.</source>
+        <translation>%1 lässt sich nicht lesen: %2.</translation>
+    </message>
+    <message>
+        <source>The formula does not cover workers in different racks finishing at different times.</source>
+        <translation>Die Formel erfasst nicht, dass Worker in verschiedenen Racks zu verschiedenen Zeiten fertig werden.</translation>
+    </message>
+    <message>
+        <source>The formula does not cover nodes with different links.</source>
+        <translation>Die Formel gilt nicht für Knoten mit unterschiedlichen Links.</translation>
+    </message>
+    <message>
+        <source>The formula does not cover jitter or packet loss.</source>
+        <translation>Die Formel berücksichtigt weder Jitter noch Paketverlust.</translation>
+    </message>
+    <message>
+        <source>The formula does not cover faults or changes during the run.</source>
+        <translation>Die Formel berücksichtigt keine Ausfälle oder Änderungen während des Laufs.</translation>
+    </message>
+    <message>
+        <source>The formula does not cover compute times that vary from step to step.</source>
+        <translation>Die Formel gilt nicht für Rechenzeiten, die von Schritt zu Schritt schwanken.</translation>
+    </message>
+    <message>
+        <source>The formula does not cover stragglers in this configuration.</source>
+        <translation>Die Formel gilt in dieser Konfiguration nicht für Straggler.</translation>
+    </message>
+    <message>
+        <source>The run was not simulated to its end, so faults other than slowdowns are left out.</source>
+        <translation>Der Lauf wurde nicht bis zum Ende simuliert, daher fehlen alle Störungen außer Verlangsamungen.</translation>
+    </message>
+    <message>
+        <source>With several stragglers the formula is an upper bound. Faster workers forward chunks early, which can hide the latency of up to w-2 hops.</source>
+        <translation>Bei mehreren Stragglern ist die Formel eine obere Schranke: Frühes Weiterleiten spart bis zu w-2 Latenzen pro Allreduce.</translation>
+    </message>
+    <message>
+        <source>The formula does not cover contention between the parameter servers.</source>
+        <translation>Die Formel berücksichtigt die Konkurrenz zwischen den Parameter-Servern nicht.</translation>
+    </message>
+    <message>
+        <source>Compute times vary. The formula assumes that all workers start each step together and wait for the slowest.</source>
+        <translation>Die Rechenzeiten wechseln von Schritt zu Schritt: Die Formel nimmt an, dass alle Worker einen Schritt gemeinsam beginnen und auf den langsamsten warten (Mittel über die Schritte).</translation>
+    </message>
+    <message>
+        <source>The formula assumes that the straggler sends its gradient after all others have been sent. This holds with one server and no overlap.</source>
+        <translation>Die Formel nimmt an, dass der Gradient des Stragglers nach allen anderen gesendet wird, wie bei einem Server ohne Überlappung.</translation>
+    </message>
+    <message>
+        <source>The formula does not cover communication overlap for parameter servers.</source>
+        <translation>Die Formel gilt nicht für Überlappung mit einem Parameter-Server.</translation>
+    </message>
+    <message>
+        <source>The formula ignores simultaneous pushes to several servers, so an epoch can take 25 % longer than predicted.</source>
+        <translation>Die Formel ignoriert gleichzeitige Pushes an mehrere Server; eine Epoche kann 25 % länger dauern als vorhergesagt.</translation>
+    </message>
+    <message>
+        <source>For workers of different speeds, the formula assumes that pushes do not queue at the server.</source>
+        <translation>Bei verschieden schnellen Workern nimmt die Formel an, dass Pushes am Server nicht anstehen.</translation>
+    </message>
+    <message>
+        <source>The formula ignores the straggler&apos;s time in the server queue, so an epoch often takes 10 % longer than predicted.</source>
+        <translation>Die Formel ignoriert die Zeit des Stragglers in der Server-Queue; eine Epoche dauert oft 10 % länger als vorhergesagt.</translation>
+    </message>
+    <message>
+        <source>The formula assumes a steady state, but these epochs are too short for that.</source>
+        <translation>Die Formel setzt einen eingeschwungenen Zustand voraus; dafür sind diese Epochen zu kurz.</translation>
+    </message>
+    <message>
+        <source>The formula covers only worker counts that are powers of two.</source>
+        <translation>Die Formel gilt nur, wenn die Worker-Zahl eine Zweierpotenz ist.</translation>
+    </message>
+    <message>
+        <source>The formula only approximates rounds of several local steps.</source>
+        <translation>Runden mit mehreren lokalen Schritten erfasst die Formel nur näherungsweise.</translation>
+    </message>
+    <message>
+        <source>The formula does not cover periodic model synchronization.</source>
+        <translation>Die Formel berücksichtigt keine periodische Modellsynchronisierung.</translation>
+    </message>
+    <message>
+        <source>A short run may need one more round for its last samples.</source>
+        <translation>Ein kurzer Lauf kann für seine letzten Samples eine weitere Runde brauchen.</translation>
+    </message>
+    <message>
+        <source>The formula may overestimate the time needed to tell all workers that a round has started.</source>
+        <translation>Die Formel liefert nur eine obere Schranke für die Zeit, allen Workern den Rundenstart zu melden.</translation>
+    </message>
+    <message>
+        <source>Compute times vary. Workers wait only for their neighbours, so h is computed step by step from the scenario&apos;s times.</source>
+        <translation>Die Rechenzeiten schwanken. Worker warten nur auf ihre Nachbarn, daher wird h Schritt für Schritt aus den Zeiten des Szenarios berechnet.</translation>
+    </message>
+    <message>
+        <source>Compute times vary. Delays partly even out between averaging steps, so h is computed period by period from the scenario&apos;s times.</source>
+        <translation>Die Rechenzeiten schwanken. Verzögerungen gleichen sich zwischen den Mittelungen teilweise aus, daher wird h Periode für Periode aus den Zeiten des Szenarios berechnet.</translation>
+    </message>
+    <message>
+        <source>The formula needs a valid split of the model.</source>
+        <translation>Die Formel braucht eine gültige Aufteilung des Modells.</translation>
+    </message>
+    <message>
+        <source>The formula does not cover groups of workers that are spread unevenly over racks.</source>
+        <translation>Die Formel berücksichtigt keine Worker-Gruppen, die ungleich auf Racks verteilt sind.</translation>
+    </message>
+    <message>
+        <source>The formula does not cover shards or chunks of unequal size.</source>
+        <translation>Die Formel berücksichtigt keine ungleich großen Shards oder Chunks.</translation>
+    </message>
+    <message>
+        <source>The formula only estimates how much of the communication the passes hide.</source>
+        <translation>Die Formel schätzt nur, wie viel Kommunikation das Rechnen verdeckt.</translation>
+    </message>
+    <message>
+        <source>Servers hold whole tensors, so shards differ in size. The formula gives a bound from the largest shard, which holds f = %1 % of the weights.</source>
+        <translation>Server halten ganze Tensoren, daher sind die Shards ungleich. Die Formel ist eine Schranke nach dem größten Shard mit f = %1 % der Gewichte.</translation>
+    </message>
+    <message>
+        <source>Compressed gradients need an allgather instead of an allreduce, so compression helps only with fewer than %1 workers.</source>
+        <translation>Komprimierte Gradienten brauchen Allgather statt Allreduce; Kompression hilft daher nur bei weniger als %1 Workern.</translation>
+    </message>
+    <message>
+        <source>computing, %1</source>
+        <translation>Rechnen, %1</translation>
+    </message>
+    <message>
+        <source>the disk is full</source>
+        <translation>Der Datenträger ist voll</translation>
+    </message>
 </context>
 <context>
     <name>EpochTimeFigure</name>
@@ -5568,309 +7798,6 @@
     <message>
         <source>price</source>
         <translation>Preis</translation>
-    </message>
-</context>
-<context>
-    <name>ImportNote</name>
-    <message>
-        <source>%1 and %2 are both traces of rank %3. Select one file per rank, all from the same run.</source>
-        <translation>%1 und %2 sind beide Traces von Rank %3. Wählen Sie eine Datei pro Rank, alle aus demselben Lauf.</translation>
-    </message>
-    <message>
-        <source>%1 and %2 come from different jobs: their world sizes, backends or bucket sizes differ.</source>
-        <translation>%1 und %2 stammen aus verschiedenen Jobs: Anzahl der Ranks, Backend oder Bucket-Größen unterscheiden sich.</translation>
-    </message>
-    <message>
-        <source>%1 and %2 differ in their timestamps or step times. Check that they come from the same run.</source>
-        <translation>%1 und %2 haben unterschiedliche Zeitstempel oder Schrittzeiten. Prüfen Sie, ob sie aus demselben Lauf stammen.</translation>
-    </message>
-    <message>
-        <source>%1 cannot be read: %2.</source>
-        <translation>%1 kann nicht gelesen werden: %2.</translation>
-    </message>
-    <message>
-        <source>%1 contains results of %2. Only allreduce times can be imported: run all_reduce_perf or osu_allreduce.</source>
-        <translation>%1 enthält Ergebnisse von %2. Nur Allreduce-Zeiten lassen sich importieren: Führen Sie all_reduce_perf oder osu_allreduce aus.</translation>
-    </message>
-    <message>
-        <source>%1 contains unsupported collectives: %2. Only DDP&apos;s allreduce can be replayed, not FSDP, ZeRO, or pipeline or expert parallelism.</source>
-        <translation>%1 enthält nicht unterstützte kollektive Operationen: %2. Nur das Allreduce von DDP lässt sich simulieren, nicht FSDP, ZeRO, Pipeline- oder Experten-Parallelismus.</translation>
-    </message>
-    <message>
-        <source>%1 does not state how many workers (ranks) were measured.</source>
-        <translation>%1 gibt nicht an, wie viele Worker (Ranks) gemessen wurden.</translation>
-    </message>
-    <message>
-        <source>%1 has NCCL calls but not their GPU kernels. Record with ProfilerActivity.CPU and ProfilerActivity.CUDA.</source>
-        <translation>%1 enthält NCCL-Aufrufe, aber nicht deren GPU-Kernel. Zeichnen Sie mit ProfilerActivity.CPU und ProfilerActivity.CUDA auf.</translation>
-    </message>
-    <message>
-        <source>%1 has allreduces among %2 of its %3 ranks. Process subgroups, as in tensor parallelism, are unsupported.</source>
-        <translation>%1 enthält Allreduces zwischen %2 seiner %3 Ranks. Untergruppen wie beim Tensor-Parallelismus werden nicht unterstützt.</translation>
-    </message>
-    <message>
-        <source>%1 has no complete row of results. Did the benchmark fail, or were its columns edited?</source>
-        <translation>%1 enthält keine vollständige Ergebniszeile. Ist der Benchmark fehlgeschlagen, oder wurden seine Spalten bearbeitet?</translation>
-    </message>
-    <message>
-        <source>%1 has no complete training step. Give the profiler a schedule, and call its step() after each training step.</source>
-        <translation>%1 enthält keinen vollständigen Trainingsschritt. Geben Sie dem Profiler einen schedule, und rufen Sie nach jedem Trainingsschritt step() auf.</translation>
-    </message>
-    <message>
-        <source>%1 has no gradient allreduce. Record a DistributedDataParallel job with at least 2 ranks.</source>
-        <translation>%1 enthält kein Allreduce von Gradienten. Zeichnen Sie einen DistributedDataParallel-Job mit mindestens 2 Ranks auf.</translation>
-    </message>
-    <message>
-        <source>%1 has too many measurements. Record a shorter run.</source>
-        <translation>%1 enthält zu viele Messungen. Zeichnen Sie einen kürzeren Lauf auf.</translation>
-    </message>
-    <message>
-        <source>%1 is a trace of rank %2, but the job has only %3 ranks.</source>
-        <translation>%1 ist ein Trace von Rank %2, aber der Job hat nur %3 Ranks.</translation>
-    </message>
-    <message>
-        <source>%1 is damaged: a value is too long or nested too deeply.</source>
-        <translation>%1 ist beschädigt: Ein Wert ist zu lang oder zu tief verschachtelt.</translation>
-    </message>
-    <message>
-        <source>%1 is damaged: invalid JSON at byte %2.</source>
-        <translation>%1 ist beschädigt: ungültiges JSON bei Byte %2.</translation>
-    </message>
-    <message>
-        <source>%1 is empty or truncated. Was it written and copied completely?</source>
-        <translation>%1 ist leer oder abgeschnitten. Wurde die Datei vollständig geschrieben und kopiert?</translation>
-    </message>
-    <message>
-        <source>%1 is missing the allreduce sizes. Record with record_shapes=True. PyTorch builds without Kineto, such as Debian&apos;s 1.13, omit them even then; the manual&apos;s import page has a workaround.</source>
-        <translation>In %1 fehlen die Allreduce-Größen. Zeichnen Sie mit record_shapes=True auf. PyTorch ohne Kineto, etwa Debians 1.13, lässt sie auch dann weg; die Import-Seite des Handbuchs zeigt eine Abhilfe.</translation>
-    </message>
-    <message>
-        <source>%1 was measured with one worker, so it says nothing about the network. Use at least 2.</source>
-        <translation>%1 wurde mit einem Worker gemessen und sagt daher nichts über das Netzwerk aus. Verwenden Sie mindestens 2.</translation>
-    </message>
-    <message>
-        <source>%1: skipped incomplete or invalid rows, starting in line %2 (rows: %3).</source>
-        <translation>%1: Unvollständige oder ungültige Zeilen ab Zeile %2 wurden übersprungen (Anzahl: %3).</translation>
-    </message>
-    <message>
-        <source>%1: the benchmark reports wrong results, so its times may be invalid.</source>
-        <translation>%1: Der Benchmark meldet falsche Ergebnisse, daher können seine Zeiten ungültig sein.</translation>
-    </message>
-    <message>
-        <source>A batch size of %1 per worker is assumed. It does not affect the step time.</source>
-        <translation>Als Batchgröße werden %1 pro Worker angenommen. Das beeinflusst die Schrittzeit nicht.</translation>
-    </message>
-    <message>
-        <source>A training set of %1 samples is assumed (data.samples). It affects only the epoch time.</source>
-        <translation>Es werden %1 Trainings-Samples angenommen (data.samples). Das beeinflusst nur die Epochenzeit.</translation>
-    </message>
-    <message>
-        <source>All links have %1, fitted to the allreduce times in these traces. A latency of %2 is assumed.</source>
-        <translation>Alle Links haben %1, angepasst an die Allreduce-Zeiten dieser Traces. Als Latenz werden %2 angenommen.</translation>
-    </message>
-    <message>
-        <source>Allreduce times from %1 for %2 workers, from %3 to %4 (sizes: %5).</source>
-        <translation>Allreduce-Zeiten aus %1 für %2 Worker, von %3 bis %4 (Größen: %5).</translation>
-    </message>
-    <message>
-        <source>Collectives that carry no gradients (%1) count as compute time. They take %2 per step.</source>
-        <translation>Kollektive Operationen ohne Gradienten (%1) zählen als Rechenzeit. Sie dauern %2 pro Schritt.</translation>
-    </message>
-    <message>
-        <source>DDP job with %1 ranks (%2). Steps used: %3. Gradient as sent: %4. Buckets: %5.</source>
-        <translation>DDP-Job mit %1 Ranks (%2). Verwendete Schritte: %3. Gesendeter Gradient: %4. Buckets: %5.</translation>
-    </message>
-    <message>
-        <source>Each step accumulates the gradients of %1 batches.</source>
-        <translation>Jeder Schritt akkumuliert die Gradienten von %1 Batches.</translation>
-    </message>
-    <message>
-        <source>No step is complete on all ranks. Record the same steps on every rank.</source>
-        <translation>Kein Schritt ist auf allen Ranks vollständig. Zeichnen Sie auf jedem Rank dieselben Schritte auf.</translation>
-    </message>
-    <message>
-        <source>Only %1 of %2 ranks were recorded; the others repeat their compute times. Waiting for them counts as communication, so the bandwidth may be too low.</source>
-        <translation>Nur %1 von %2 Ranks wurden aufgezeichnet; die übrigen wiederholen deren Rechenzeiten. Das Warten auf sie zählt als Kommunikation, daher kann die Bandbreite zu niedrig sein.</translation>
-    </message>
-    <message>
-        <source>Only %1 of the %2 sizes are kept.</source>
-        <translation>Nur %1 der %2 Größen werden übernommen.</translation>
-    </message>
-    <message>
-        <source>Ring allreduces take their times from the table, so bandwidth and latency do not affect them.</source>
-        <translation>Die Zeiten des Ring-Allreduce stammen aus der Tabelle; Bandbreite und Latenz wirken sich darauf nicht aus.</translation>
-    </message>
-    <message>
-        <source>Skipped %1 of %2 steps: they are incomplete on some rank, start unevenly or have different buckets.</source>
-        <translation>%1 von %2 Schritten übersprungen: Sie sind auf einem Rank unvollständig, beginnen versetzt oder haben andere Buckets.</translation>
-    </message>
-    <message>
-        <source>Skipped because they are neither traces nor benchmarks: %1.</source>
-        <translation>Übersprungen, da weder Trace noch Benchmark: %1.</translation>
-    </message>
-    <message>
-        <source>Skipped the results of %1.</source>
-        <translation>Die Ergebnisse von %1 wurden übersprungen.</translation>
-    </message>
-    <message>
-        <source>Some sizes were measured more than once; their median time is used.</source>
-        <translation>Einige Größen wurden mehrfach gemessen; verwendet wird der Median ihrer Zeiten.</translation>
-    </message>
-    <message>
-        <source>Step time: measured %1, replayed %2 (error %3).</source>
-        <translation>Schrittzeit: gemessen %1, simuliert %2 (Abweichung %3).</translation>
-    </message>
-    <message>
-        <source>The batch size, %1 per worker, was inferred from the first layer&apos;s input.</source>
-        <translation>Die Batchgröße, %1 pro Worker, wurde aus der Eingabe der ersten Schicht abgeleitet.</translation>
-    </message>
-    <message>
-        <source>The folder %1 contains no profiler traces and no benchmark output.</source>
-        <translation>Der Ordner %1 enthält weder Profiler-Traces noch Benchmark-Ausgaben.</translation>
-    </message>
-    <message>
-        <source>The job has %1 ranks, and each needs a trace. Missing ranks: %2.</source>
-        <translation>Der Job hat %1 Ranks, und jeder braucht einen Trace. Fehlende Ranks: %2.</translation>
-    </message>
-    <message>
-        <source>The measurement has %1 workers, not %2. To predict another count, change cluster.workers.</source>
-        <translation>Die Messung hat %1 Worker, nicht %2. Um eine andere Anzahl vorherzusagen, ändern Sie cluster.workers.</translation>
-    </message>
-    <message>
-        <source>The ratio of busbw to algbw fits %1 to %2 workers; %3 are assumed.</source>
-        <translation>Das Verhältnis von busbw zu algbw passt zu %1 bis %2 Workern; angenommen werden %3.</translation>
-    </message>
-    <message>
-        <source>The replay is more than 10 % off, so predictions for this job are unreliable.</source>
-        <translation>Die Simulation weicht um mehr als 10 % ab, daher sind Vorhersagen für diesen Job unzuverlässig.</translation>
-    </message>
-    <message>
-        <source>The traces do not state the world size. It is assumed to be %1, with no rank missing.</source>
-        <translation>Die Traces nennen die Anzahl der Ranks nicht. Angenommen wird, dass es %1 sind und keiner fehlt.</translation>
-    </message>
-    <message>
-        <source>The traces name no data type, so 32-bit gradients are assumed.</source>
-        <translation>Die Traces nennen keinen Datentyp, daher werden 32-Bit-Gradienten angenommen.</translation>
-    </message>
-    <message>
-        <source>The worker count, %1, was inferred from the ratio of busbw to algbw.</source>
-        <translation>Die Worker-Anzahl, %1, wurde aus dem Verhältnis von busbw zu algbw abgeleitet.</translation>
-    </message>
-    <message>
-        <source>The worker count, %1, was taken from the command line in the file.</source>
-        <translation>Die Worker-Anzahl, %1, stammt aus der Befehlszeile in der Datei.</translation>
-    </message>
-    <message>
-        <source>The workload is a placeholder: a gradient of %1 and %2 of computation per step.</source>
-        <translation>Der Workload ist ein Platzhalter: ein Gradient von %1 und %2 Rechenzeit pro Schritt.</translation>
-    </message>
-    <message>
-        <source>There are results for several worker counts: %1. Choose one.</source>
-        <translation>Es gibt Ergebnisse für mehrere Worker-Anzahlen: %1. Wählen Sie eine aus.</translation>
-    </message>
-    <message>
-        <source>There are several data types or operations; only the rows for %1 are used.</source>
-        <translation>Es gibt mehrere Datentypen oder Operationen; nur die Zeilen für %1 werden verwendet.</translation>
-    </message>
-    <message>
-        <source>architecture.bucket_bytes can merge the recorded buckets, but cannot split them.</source>
-        <translation>architecture.bucket_bytes kann die aufgezeichneten Buckets zusammenfassen, aber nicht teilen.</translation>
-    </message>
-    <message>
-        <source>%1 exceeds the limit of 2 GiB, unpacked. Record a shorter run.</source>
-        <translation>%1 überschreitet entpackt die Grenze von 2 GiB. Zeichnen Sie einen kürzeren Lauf auf.</translation>
-    </message>
-    <message>
-        <source>%1 has GPU kernels but no host operators: ProfilerActivity.CPU is missing. Record with it and ProfilerActivity.CUDA.</source>
-        <translation>%1 enthält GPU-Kernel, aber keine Host-Operatoren: ProfilerActivity.CPU fehlt. Zeichnen Sie damit und mit ProfilerActivity.CUDA auf.</translation>
-    </message>
-    <message>
-        <source>%1 is not a trace of a DDP job: it has allreduces in the forward pass, as in tensor parallelism. Only allreduces of gradients can be replayed.</source>
-        <translation>%1 ist kein Trace eines DDP-Jobs: Er enthält Allreduces im Forward-Pass, wie beim Tensor-Parallelismus. Nur Allreduces von Gradienten lassen sich simulieren.</translation>
-    </message>
-    <message>
-        <source>%1: skipped incomplete or invalid results (results: %2).</source>
-        <translation>%1: Unvollständige oder ungültige Ergebnisse wurden übersprungen (Ergebnisse: %2).</translation>
-    </message>
-    <message>
-        <source>%1: skipped rows whose time does not match size / algbw (rows: %2).</source>
-        <translation>%1: Zeilen, deren Zeit nicht zu size / algbw passt, wurden übersprungen (Zeilen: %2).</translation>
-    </message>
-    <message>
-        <source>%1: the times do not match size / algbw. They are used as printed; check whether the columns were edited or show CPU time.</source>
-        <translation>%1: Die Zeiten passen nicht zu size / algbw. Sie werden unverändert verwendet; prüfen Sie, ob die Spalten bearbeitet wurden oder CPU-Zeit zeigen.</translation>
-    </message>
-    <message>
-        <source>A batch size of %1 per worker is assumed from the first layer&apos;s input, but that dimension may be a sequence length. Check training.batch; it does not affect the step time.</source>
-        <translation>Nach der Eingabe der ersten Schicht wird eine Batchgröße von %1 pro Worker angenommen, doch diese Dimension kann eine Sequenzlänge sein. Prüfen Sie training.batch; die Schrittzeit hängt nicht davon ab.</translation>
-    </message>
-    <message>
-        <source>Architectures without a ring allreduce use %1 and a latency of %2, fitted to all rows (largest error: %3).</source>
-        <translation>Architekturen ohne Ring-Allreduce verwenden %1 und eine Latenz von %2, angepasst an alle Zeilen (größter Fehler: %3).</translation>
-    </message>
-    <message>
-        <source>Gradients are sent as 16-bit values, but architecture.bucket_bytes counts 32-bit values. If the parameters have 16 bits too, it is twice DDP&apos;s bucket_cap_mb.</source>
-        <translation>Die Gradienten werden mit 16 Bit gesendet, architecture.bucket_bytes zählt aber 32-Bit-Werte. Haben auch die Parameter 16 Bit, ist es doppelt so groß wie bucket_cap_mb in DDP.</translation>
-    </message>
-    <message>
-        <source>Job with %1 ranks (%2). Steps used: %3. Allreduced per step: %4. Allreduces: %5.</source>
-        <translation>Job mit %1 Ranks (%2). Verwendete Schritte: %3. Allreduce-Volumen pro Schritt: %4. Allreduces: %5.</translation>
-    </message>
-    <message>
-        <source>The allreduces do not add up to the model&apos;s gradients, as with tensor parallelism or a compression hook. All are replayed as gradient buckets, so predictions are unreliable.</source>
-        <translation>Die Allreduces ergeben zusammen nicht die Gradienten des Modells, wie beim Tensor-Parallelismus oder mit einem Kompressions-Hook. Alle werden als Gradienten-Buckets simuliert; Vorhersagen sind daher unzuverlässig.</translation>
-    </message>
-    <message>
-        <source>The job has a process group with %1 of its %2 ranks, and the traces do not show which group the allreduces use. All ranks are assumed; if they use a subgroup, the scenario is wrong.</source>
-        <translation>Der Job hat eine Prozessgruppe mit %1 seiner %2 Ranks, und die Traces zeigen nicht, welche Gruppe die Allreduces verwenden. Angenommen werden alle Ranks; bei einer Untergruppe ist das Szenario falsch.</translation>
-    </message>
-    <message>
-        <source>The measured sizes cannot separate latency from bandwidth, so both are rough estimates. Measure small and large sizes.</source>
-        <translation>Die gemessenen Größen trennen Latenz und Bandbreite nicht; beide sind nur grob geschätzt. Messen Sie kleine und große Nachrichten.</translation>
-    </message>
-    <message>
-        <source>The output does not name its collective, and its columns also fit others. An allreduce is assumed.</source>
-        <translation>Die Ausgabe nennt ihre kollektive Operation nicht, und ihre Spalten passen auch zu anderen. Angenommen wird ein Allreduce.</translation>
-    </message>
-    <message>
-        <source>The ranks ran in %1 groups at the same time (NCCL_TESTS_SPLIT). The table describes one group.</source>
-        <translation>Die Ranks liefen gleichzeitig in %1 Gruppen (NCCL_TESTS_SPLIT). Die Tabelle beschreibt eine Gruppe.</translation>
-    </message>
-    <message>
-        <source>The ratio of busbw to algbw does not fit %1 workers. Check the worker count.</source>
-        <translation>Das Verhältnis von busbw zu algbw passt nicht zu %1 Workern. Prüfen Sie die Anzahl der Worker.</translation>
-    </message>
-    <message>
-        <source>The time unit, %1, was inferred from size / algbw.</source>
-        <translation>Die Zeiteinheit, %1, wurde aus size / algbw abgeleitet.</translation>
-    </message>
-    <message>
-        <source>The traces do not show DistributedDataParallel. Their allreduces are assumed to carry gradients; if they carry activations, as in tensor parallelism, the scenario is wrong.</source>
-        <translation>Die Traces zeigen kein DistributedDataParallel. Es wird angenommen, dass ihre Allreduces Gradienten übertragen; sind es Aktivierungen wie beim Tensor-Parallelismus, ist das Szenario falsch.</translation>
-    </message>
-    <message>
-        <source>%1: %2 parameters in %3 layers.</source>
-        <translation>%1: %2 Parameter in %3 Schichten.</translation>
-    </message>
-    <message>
-        <source>A model configuration says nothing about training. Assumed: %1 GPUs, and a global batch of %2 sequences of %3 tokens.</source>
-        <translation>Eine Modellkonfiguration sagt nichts über das Training. Angenommen: %1 GPUs und ein globaler Batch von %2 Sequenzen mit %3 Tokens.</translation>
-    </message>
-    <message>
-        <source>The model type is unknown, so Llama&apos;s shape is assumed: a dense decoder with a gated feed-forward network.</source>
-        <translation>Der Modelltyp ist unbekannt, daher wird der Aufbau von Llama angenommen: ein dichter Decoder mit einem Feed-Forward-Netz mit Gating.</translation>
-    </message>
-    <message>
-        <source>Assumed for omitted keys, from the defaults of Transformers: %1.</source>
-        <translation>Für fehlende Schlüssel angenommen, nach den Standardwerten von Transformers: %1.</translation>
-    </message>
-    <message>
-        <source>Numeric keys that were ignored: %1.</source>
-        <translation>Ignorierte numerische Schlüssel: %1.</translation>
-    </message>
-    <message>
-        <source>%1 is neither a PyTorch profiler trace nor the text or JSON output of all_reduce_perf or osu_allreduce. A model&apos;s config.json needs the key model_type.</source>
-        <translation>%1 ist weder ein Trace des PyTorch-Profilers noch die Text- oder JSON-Ausgabe von all_reduce_perf oder osu_allreduce. Die config.json eines Modells braucht den Schlüssel model_type.</translation>
     </message>
 </context>
 <context>
@@ -8466,20 +10393,6 @@
         <source>Ends with a %1 % higher loss</source>
         <translation>Endet mit %1 % mehr Verlust</translation>
     </message>
-    <message numerus="yes">
-        <source>Ends %n point(s) higher</source>
-        <translation>
-            <numerusform>Endet %n Punkt höher</numerusform>
-            <numerusform>Endet %n Punkte höher</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Ends %n point(s) lower</source>
-        <translation>
-            <numerusform>Endet %n Punkt tiefer</numerusform>
-            <numerusform>Endet %n Punkte tiefer</numerusform>
-        </translation>
-    </message>
     <message>
         <source>a loss of %1</source>
         <translation>Verlust %1</translation>
@@ -8563,6 +10476,22 @@
     <message>
         <source>Memory per worker: %1 against %2, without gathered layers and other temporary buffers.</source>
         <translation>Speicher pro Worker: %1 gegenüber %2, ohne gesammelte Schichten und andere temporäre Puffer.</translation>
+    </message>
+    <message>
+        <source>Ends %n point higher</source>
+        <translation>Endet %n Punkt höher</translation>
+    </message>
+    <message>
+        <source>Ends %n points higher</source>
+        <translation>Endet %n Punkte höher</translation>
+    </message>
+    <message>
+        <source>Ends %n point lower</source>
+        <translation>Endet %n Punkt tiefer</translation>
+    </message>
+    <message>
+        <source>Ends %n points lower</source>
+        <translation>Endet %n Punkte tiefer</translation>
     </message>
 </context>
 <context>
@@ -9403,13 +11332,6 @@
     <message>
         <source>Notes</source>
         <translation>Notizen</translation>
-    </message>
-    <message numerus="yes">
-        <source>%1 and %n more setting(s)</source>
-        <translation>
-            <numerusform>%1 und %n weitere Einstellung</numerusform>
-            <numerusform>%1 und %n weitere Einstellungen</numerusform>
-        </translation>
     </message>
     <message>
         <source>If a worker dies</source>
@@ -11127,6 +13049,14 @@
         <source>Steps do not wait for their sends</source>
         <translation>Schritte warten nicht auf ihr Senden</translation>
     </message>
+    <message>
+        <source>%1 and %n more setting</source>
+        <translation>%1 und %n weitere Einstellung</translation>
+    </message>
+    <message>
+        <source>%1 and %n more settings</source>
+        <translation>%1 und %n weitere Einstellungen</translation>
+    </message>
 </context>
 <context>
     <name>SettingPhrases</name>
@@ -11192,13 +13122,6 @@
     <message>
         <source>global batch %1</source>
         <translation>globaler Batch %1</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n epoch(s)</source>
-        <translation>
-            <numerusform>%n Epoche</numerusform>
-            <numerusform>%n Epochen</numerusform>
-        </translation>
     </message>
     <message>
         <source>compute time %1</source>
@@ -11268,13 +13191,6 @@
         <source>compression to %1</source>
         <translation>Kompression auf %1</translation>
     </message>
-    <message numerus="yes">
-        <source>%n bucket(s)</source>
-        <translation>
-            <numerusform>%n Bucket</numerusform>
-            <numerusform>%n Buckets</numerusform>
-        </translation>
-    </message>
     <message>
         <source>compute time %1 per batch</source>
         <translation>Rechenzeit %1 pro Batch</translation>
@@ -11282,13 +13198,6 @@
     <message>
         <source>compute time %1 per sample</source>
         <translation>Rechenzeit %1 pro Sample</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n GPU(s) per node</source>
-        <translation>
-            <numerusform>%n GPU pro Knoten</numerusform>
-            <numerusform>%n GPUs pro Knoten</numerusform>
-        </translation>
     </message>
     <message>
         <source>emulated network</source>
@@ -11366,6 +13275,30 @@
         <source>%1 equal units</source>
         <translation>%1 gleich große Einheiten</translation>
     </message>
+    <message>
+        <source>%n epoch</source>
+        <translation>%n Epoche</translation>
+    </message>
+    <message>
+        <source>%n epochs</source>
+        <translation>%n Epochen</translation>
+    </message>
+    <message>
+        <source>%n bucket</source>
+        <translation>%n Bucket</translation>
+    </message>
+    <message>
+        <source>%n buckets</source>
+        <translation>%n Buckets</translation>
+    </message>
+    <message>
+        <source>%n GPU per node</source>
+        <translation>%n GPU pro Knoten</translation>
+    </message>
+    <message>
+        <source>%n GPUs per node</source>
+        <translation>%n GPUs pro Knoten</translation>
+    </message>
 </context>
 <context>
     <name>SettingsCaption</name>
@@ -11387,13 +13320,6 @@
     <message>
         <source>%1-%2-…-%3 (%4 layers)</source>
         <translation>%1-%2-…-%3 (%4 Schichten)</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n node(s) of %1 GPUs</source>
-        <translation>
-            <numerusform>%n Knoten mit %1 GPUs</numerusform>
-            <numerusform>%n Knoten mit je %1 GPUs</numerusform>
-        </translation>
     </message>
     <message>
         <source>%1 racks, %2 between them</source>
@@ -11482,6 +13408,14 @@
     <message>
         <source>the same %1 of compute</source>
         <translation>weiterhin %1 Rechenzeit</translation>
+    </message>
+    <message>
+        <source>%n node of %1 GPUs</source>
+        <translation>%n Knoten mit %1 GPUs</translation>
+    </message>
+    <message>
+        <source>%n nodes of %1 GPUs</source>
+        <translation>%n Knoten mit je %1 GPUs</translation>
     </message>
 </context>
 <context>
@@ -14982,705 +16916,6 @@
     </message>
 </context>
 <context>
-    <name>Theory</name>
-    <message>
-        <source>Compute times differ between workers or steps; the formula uses their mean.</source>
-        <translation>Die Rechenzeiten unterscheiden sich zwischen Workern oder Schritten; die Formel nimmt ihr Mittel.</translation>
-    </message>
-    <message>
-        <source>stated in the scenario</source>
-        <translation>im Szenario angegeben</translation>
-    </message>
-    <message>
-        <source>a round begins when the first worker is ready</source>
-        <translation>eine Runde beginnt, wenn der erste Worker bereit ist</translation>
-    </message>
-    <message>
-        <source>waiting for the slowest worker of each step</source>
-        <translation>Warten auf den langsamsten Worker jedes Schritts</translation>
-    </message>
-    <message>
-        <source>one latency for the pull and one for the push</source>
-        <translation>eine Latenz für den Pull und eine für den Push</translation>
-    </message>
-    <message>
-        <source>one latency for the push and one for the pull</source>
-        <translation>eine Latenz für den Push und eine für den Pull</translation>
-    </message>
-    <message>
-        <source>A synchronous step waits for the slowest worker.</source>
-        <translation>Ein synchroner Schritt wartet auf den langsamsten Worker.</translation>
-    </message>
-    <message>
-        <source>computing, %1</source>
-        <translation>Rechnen, %1</translation>
-    </message>
-    <message>
-        <source>our reading</source>
-        <translation>unsere Lesart</translation>
-    </message>
-    <message>
-        <source>measured on all workers at once before the run began, the slowest of them</source>
-        <translation>vor dem Lauf auf allen Workern zugleich gemessen, die des langsamsten</translation>
-    </message>
-    <message>
-        <source>The formula covers only worker counts that are powers of two.</source>
-        <translation>Die Formel gilt nur, wenn die Worker-Zahl eine Zweierpotenz ist.</translation>
-    </message>
-    <message>
-        <source>The formula does not cover compute times that vary from step to step.</source>
-        <translation>Die Formel gilt nicht für Rechenzeiten, die von Schritt zu Schritt schwanken.</translation>
-    </message>
-    <message>
-        <source>The formula does not cover contention between the two trees.</source>
-        <translation>Die Formel berücksichtigt die Konkurrenz der beiden Bäume nicht.</translation>
-    </message>
-    <message>
-        <source>The formula does not cover faults or changes during the run.</source>
-        <translation>Die Formel berücksichtigt keine Ausfälle oder Änderungen während des Laufs.</translation>
-    </message>
-    <message>
-        <source>The formula does not cover jitter or packet loss.</source>
-        <translation>Die Formel berücksichtigt weder Jitter noch Paketverlust.</translation>
-    </message>
-    <message>
-        <source>The formula does not cover nodes with different links.</source>
-        <translation>Die Formel gilt nicht für Knoten mit unterschiedlichen Links.</translation>
-    </message>
-    <message>
-        <source>The formula does not cover periodic model synchronization.</source>
-        <translation>Die Formel berücksichtigt keine periodische Modellsynchronisierung.</translation>
-    </message>
-    <message>
-        <source>The formula does not cover stragglers in this configuration.</source>
-        <translation>Die Formel gilt in dieser Konfiguration nicht für Straggler.</translation>
-    </message>
-    <message>
-        <source>Compressed gradients need an allgather instead of an allreduce, so compression helps only with fewer than %1 workers.</source>
-        <translation>Komprimierte Gradienten brauchen Allgather statt Allreduce; Kompression hilft daher nur bei weniger als %1 Workern.</translation>
-    </message>
-    <message>
-        <source>Assumes that all workers start each round together (architecture.barrier_each_round).</source>
-        <translation>Setzt voraus, dass alle Worker jede Runde gemeinsam beginnen (architecture.barrier_each_round).</translation>
-    </message>
-    <message>
-        <source>Compute times vary. The formula assumes that all workers start each step together and wait for the slowest.</source>
-        <translation>Die Rechenzeiten wechseln von Schritt zu Schritt: Die Formel nimmt an, dass alle Worker einen Schritt gemeinsam beginnen und auf den langsamsten warten (Mittel über die Schritte).</translation>
-    </message>
-    <message>
-        <source>The formula ignores full rounds, which wait for all workers.</source>
-        <translation>Die Formel ignoriert volle Runden, die auf alle Worker warten.</translation>
-    </message>
-    <message>
-        <source>The formula ignores jitter, which delays every step that waits for several messages.</source>
-        <translation>Die Formel ignoriert Jitter, der jeden Schritt verzögert, der auf mehrere Nachrichten wartet.</translation>
-    </message>
-    <message>
-        <source>The formula ignores packet loss and retransmission timeouts.</source>
-        <translation>Die Formel ignoriert Paketverlust und Timeouts.</translation>
-    </message>
-    <message>
-        <source>The formula ignores this scenario&apos;s planned faults.</source>
-        <translation>Die Formel ignoriert die geplanten Störungen dieses Szenarios.</translation>
-    </message>
-    <message>
-        <source>The formula ignores this scenario&apos;s stragglers, so real steps take longer.</source>
-        <translation>Die Formel ignoriert die Straggler dieses Szenarios; echte Schritte dauern länger.</translation>
-    </message>
-    <message>
-        <source>The formula is accurate to about 20 %. It is exact when latency dominates, the worker count is a power of two, and each tree sends one chunk.</source>
-        <translation>Die Formel stimmt auf etwa 20 %. Sie ist exakt, wenn die Latenz dominiert, die Worker-Zahl eine Zweierpotenz ist und jeder Baum einen Chunk sendet.</translation>
-    </message>
-    <message>
-        <source>The quorum is adaptive; the formula uses its initial value.</source>
-        <translation>Das Quorum ist adaptiv; die Formel nutzt den Anfangswert.</translation>
-    </message>
-    <message>
-        <source>The worker count is not a power of two. Traffic is shown for the busiest worker, and the first step takes slightly longer than predicted.</source>
-        <translation>Die Zahl der Worker ist keine Zweierpotenz: Die Bytes sind die des meistbeschäftigten Workers, und der erste Schritt dauert etwas länger als die Formel.</translation>
-    </message>
-    <message>
-        <source>The worker count is not a power of two. Traffic is shown for the busiest worker, and the formula can be off by 25 %.</source>
-        <translation>Die Worker-Zahl ist keine Zweierpotenz. Die Datenmenge gilt für den größten Sender, und die Formel kann um 25 % abweichen.</translation>
-    </message>
-    <message>
-        <source>all workers wait for the server&apos;s update</source>
-        <translation>alle warten auf das Update des Servers</translation>
-    </message>
-    <message>
-        <source>allgather of the compressed gradients, p bytes each</source>
-        <translation>Allgather der komprimierten Gradienten mit je p Bytes</translation>
-    </message>
-    <message>
-        <source>communication not hidden by the backward pass or the next forward pass; T is the step time</source>
-        <translation>Kommunikation, die weder Backward- noch nächster Forward-Pass verdecken; T ist die Schrittzeit</translation>
-    </message>
-    <message>
-        <source>each worker computes one mini-batch per step</source>
-        <translation>jeder Worker rechnet pro Schritt einen Mini-Batch</translation>
-    </message>
-    <message>
-        <source>messages are sent in parallel, so latency counts once</source>
-        <translation>Nachrichten laufen parallel, die Latenz zählt einmal</translation>
-    </message>
-    <message>
-        <source>one inter-rack latency per hop</source>
-        <translation>eine Latenz zwischen Racks pro Hop</translation>
-    </message>
-    <message>
-        <source>one latency per hop</source>
-        <translation>eine Latenz pro Hop</translation>
-    </message>
-    <message>
-        <source>one latency per phase</source>
-        <translation>eine Latenz pro Phase</translation>
-    </message>
-    <message>
-        <source>one latency per tree level, up and down</source>
-        <translation>eine Latenz pro Baumebene, auf- und abwärts</translation>
-    </message>
-    <message>
-        <source>only one allreduce per epoch, Eq. 20</source>
-        <translation>nur ein Allreduce pro Epoche, Gl. 20</translation>
-    </message>
-    <message>
-        <source>pipeline fill: the first of n chunks crosses the whole tree</source>
-        <translation>Füllen der Pipeline: Der erste von n Chunks durchläuft den ganzen Baum</translation>
-    </message>
-    <message>
-        <source>pull of all weights, Eq. 9</source>
-        <translation>Pull aller Gewichte, Gl. 9</translation>
-    </message>
-    <message>
-        <source>pull: each server sends its shard to every worker</source>
-        <translation>Pull: Jeder Server sendet seinen Shard an jeden Worker</translation>
-    </message>
-    <message>
-        <source>push: each server receives its shard of every gradient</source>
-        <translation>Push: Jeder Server empfängt seinen Shard jedes Gradienten</translation>
-    </message>
-    <message>
-        <source>reduce-scatter and allgather within each rack of g workers</source>
-        <translation>Reduce-Scatter und Allgather in jedem Rack mit g Workern</translation>
-    </message>
-    <message>
-        <source>reduce-scatter by recursive halving, then allgather by doubling</source>
-        <translation>Reduce-Scatter durch Halbieren, dann Allgather durch Verdoppeln</translation>
-    </message>
-    <message>
-        <source>reduce-scatter of the gradient</source>
-        <translation>Reduce-Scatter des Gradienten</translation>
-    </message>
-    <message>
-        <source>reduce-scatter, then allgather: w-1 hops each</source>
-        <translation>Reduce-Scatter, dann Allgather: je w-1 Hops</translation>
-    </message>
-    <message>
-        <source>the full gradient is sent to every other worker</source>
-        <translation>der ganze Gradient an jeden der anderen</translation>
-    </message>
-    <message>
-        <source>Assumes that all workers start each round together (architecture.barrier_each_round). Without that barrier, rounds take longer: the worker chosen to start a round may still be computing a stale gradient.</source>
-        <translation>Setzt voraus, dass alle Worker jede Runde gemeinsam beginnen (architecture.barrier_each_round). Ohne diese Barriere dauern Runden länger: Der Initiator rechnet eventuell noch an einem veralteten Gradienten.</translation>
-    </message>
-    <message>
-        <source>For workers of different speeds, the formula assumes that pushes do not queue at the server.</source>
-        <translation>Bei verschieden schnellen Workern nimmt die Formel an, dass Pushes am Server nicht anstehen.</translation>
-    </message>
-    <message>
-        <source>In arXiv 1909.02061, Eq. 21 counts one allreduce per epoch, but training needs one per step.</source>
-        <translation>In arXiv 1909.02061 zählt Gl. 21 ein Allreduce pro Epoche, es gibt aber eines pro Schritt.</translation>
-    </message>
-    <message>
-        <source>Only the gradient push overlaps computation. The formula can be off by the transfer time of one or two packets.</source>
-        <translation>Nur der Push überlappt das Rechnen. Die Formel kann um die Übertragungszeit von ein bis zwei Paketen abweichen.</translation>
-    </message>
-    <message>
-        <source>The formula assumes a steady state, but these epochs are too short for that.</source>
-        <translation>Die Formel setzt einen eingeschwungenen Zustand voraus; dafür sind diese Epochen zu kurz.</translation>
-    </message>
-    <message>
-        <source>The formula does not cover communication overlap for parameter servers.</source>
-        <translation>Die Formel gilt nicht für Überlappung mit einem Parameter-Server.</translation>
-    </message>
-    <message>
-        <source>The formula does not cover contention between the parameter servers.</source>
-        <translation>Die Formel berücksichtigt die Konkurrenz zwischen den Parameter-Servern nicht.</translation>
-    </message>
-    <message>
-        <source>The formula ignores simultaneous pushes to several servers, so an epoch can take 25 % longer than predicted.</source>
-        <translation>Die Formel ignoriert gleichzeitige Pushes an mehrere Server; eine Epoche kann 25 % länger dauern als vorhergesagt.</translation>
-    </message>
-    <message>
-        <source>The formula ignores the straggler&apos;s time in the server queue, so an epoch often takes 10 % longer than predicted.</source>
-        <translation>Die Formel ignoriert die Zeit des Stragglers in der Server-Queue; eine Epoche dauert oft 10 % länger als vorhergesagt.</translation>
-    </message>
-    <message>
-        <source>With fewer workers than servers, the formula can be off by the transfer time of one or two packets.</source>
-        <translation>Bei weniger Workern als Servern kann die Formel um die Übertragungszeit von ein bis zwei Paketen abweichen.</translation>
-    </message>
-    <message>
-        <source>a compressed gradient of p bytes is sent to every other worker</source>
-        <translation>ein komprimierter Gradient von p Bytes geht an jeden anderen Worker</translation>
-    </message>
-    <message>
-        <source>each worker sends all its weights to each ring neighbour</source>
-        <translation>jeder Worker sendet alle Gewichte an jeden Nachbarn im Ring</translation>
-    </message>
-    <message>
-        <source>forward pass: allgather of each FSDP unit&apos;s weights</source>
-        <translation>Forward-Pass: Allgather der Gewichte jeder FSDP-Einheit</translation>
-    </message>
-    <message>
-        <source>one latency per hop for each of the G FSDP units</source>
-        <translation>eine Latenz pro Hop für jede der G FSDP-Einheiten</translation>
-    </message>
-    <message>
-        <source>pull: limited by the server&apos;s or the worker&apos;s link, whichever takes longer</source>
-        <translation>Pull: begrenzt durch den Link des Servers oder des Workers, je nachdem, was länger dauert</translation>
-    </message>
-    <message>
-        <source>pull: the worker waits for the last shard of the weights</source>
-        <translation>Pull: Der Worker wartet auf den letzten Shard der Gewichte</translation>
-    </message>
-    <message>
-        <source>push: the whole gradient crosses the worker&apos;s link</source>
-        <translation>Push: Der ganze Gradient läuft über den Link des Workers</translation>
-    </message>
-    <message>
-        <source>the server applies the pushed gradient</source>
-        <translation>der Server wendet den Gradienten an</translation>
-    </message>
-    <message>
-        <source>The prediction ignores this run&apos;s faults and live changes, so their effect appears as prediction error.</source>
-        <translation>Die Vorhersage ignoriert die Störungen und Live-Änderungen dieses Laufs; ihre Wirkung erscheint als Vorhersagefehler.</translation>
-    </message>
-    <message>
-        <source>This calibration has no link measurement, so the prediction uses the scenario&apos;s bandwidth and latency. Run ringside-cli calibrate to measure them.</source>
-        <translation>Diese Kalibrierung hat keine Link-Messung; die Vorhersage nutzt Bandbreite und Latenz des Szenarios. ringside-cli calibrate misst sie.</translation>
-    </message>
-    <message>
-        <source>Each link was measured separately before the run. If workers share CPUs or links, the run is slower than predicted.</source>
-        <translation>Jeder Link wurde vor dem Lauf einzeln gemessen. Teilen sich Worker CPUs oder Links, ist der Lauf langsamer als vorhergesagt.</translation>
-    </message>
-    <message>
-        <source>Gradients are compressed but the pulled weights are not, so compression can at most halve the step time. With several servers the prediction is approximate.</source>
-        <translation>Gradienten werden komprimiert, die geholten Gewichte nicht; Kompression kann die Schrittzeit daher höchstens halbieren. Mit mehreren Servern ist die Vorhersage eine Näherung.</translation>
-    </message>
-    <message>
-        <source>Servers hold whole tensors, so shards differ in size. The formula gives a bound from the largest shard, which holds f = %1 % of the weights.</source>
-        <translation>Server halten ganze Tensoren, daher sind die Shards ungleich. Die Formel ist eine Schranke nach dem größten Shard mit f = %1 % der Gewichte.</translation>
-    </message>
-    <message>
-        <source>1/w of the gradient is sent over a shared link, Eqs. 16 and 17</source>
-        <translation>eine Nachricht mit W/w auf geteiltem Link, Gl. 16 und 17</translation>
-    </message>
-    <message>
-        <source>Assumes that all workers start each round together (architecture.barrier_each_round). Otherwise, rounds can run only as fast as the workers produce gradients.</source>
-        <translation>Setzt voraus, dass alle Worker jede Runde gemeinsam beginnen (architecture.barrier_each_round). Ohne diese Barriere begrenzt ihre gesamte Rechenleistung die Rundenrate.</translation>
-    </message>
-    <message>
-        <source>Eq. 10 of arXiv 1909.02061 counts only 1/w of the gradient, but each of the w workers pushes its whole gradient. We assume that Eqs. 9 and 10 give the time per step.</source>
-        <translation>In arXiv 1909.02061 sendet Gl. 10 nur 1/w des Gradienten, aber jeder Worker muss ihn ganz senden. Wir deuten Gl. 9 und 10 als Kosten pro Schritt.</translation>
-    </message>
-    <message>
-        <source>Eq. 8 of arXiv 1909.02061 covers one server. For S servers, we assume that each worker gets S times the bandwidth.</source>
-        <translation>Gl. 8 aus arXiv 1909.02061 gilt für einen Server. Bei S Servern nehmen wir die S-fache Bandbreite pro Worker an.</translation>
-    </message>
-    <message>
-        <source>Gradients are compressed but the pulled weights are not, so compression can at most halve the step time.</source>
-        <translation>Gradienten werden komprimiert, die geholten Gewichte nicht; Kompression kann die Schrittzeit daher höchstens halbieren.</translation>
-    </message>
-    <message>
-        <source>The formula assumes equal chunks, but this model&apos;s parameters do not divide evenly.</source>
-        <translation>Die Parameter lassen sich nicht gleichmäßig teilen; die Formel nimmt gleiche Chunks an.</translation>
-    </message>
-    <message>
-        <source>The formula assumes identical links, but some nodes in this scenario have their own link settings.</source>
-        <translation>Die Formel nimmt gleiche Links an, aber manche Knoten dieses Szenarios weichen ab.</translation>
-    </message>
-    <message>
-        <source>The formula assumes that the straggler sends its gradient after all others have been sent. This holds with one server and no overlap.</source>
-        <translation>Die Formel nimmt an, dass der Gradient des Stragglers nach allen anderen gesendet wird, wie bei einem Server ohne Überlappung.</translation>
-    </message>
-    <message>
-        <source>The formula uses the initial settings and ignores changes planned during the run.</source>
-        <translation>Die Formel nutzt die Anfangseinstellungen und ignoriert geplante Änderungen während des Laufs.</translation>
-    </message>
-    <message>
-        <source>The step time T has no closed form, so Ringside computes it message by message for one link. T is exact if all workers and links are identical.</source>
-        <translation>Die Schrittzeit T hat keine geschlossene Form und folgt aus dem Sendeplan eines Links. Sie ist bei gleichen Workern und Links exakt.</translation>
-    </message>
-    <message>
-        <source>With several stragglers the formula is an upper bound. Faster workers forward chunks early, which can hide the latency of up to w-2 hops.</source>
-        <translation>Bei mehreren Stragglern ist die Formel eine obere Schranke: Frühes Weiterleiten spart bis zu w-2 Latenzen pro Allreduce.</translation>
-    </message>
-    <message>
-        <source>a round begins when a randomly chosen worker is ready</source>
-        <translation>eine Runde beginnt, wenn ihr zufällig gewählter Initiator bereit ist</translation>
-    </message>
-    <message>
-        <source>allgather: each worker sends its summed chunk to all others</source>
-        <translation>Allgather: Jeder Besitzer sendet seinen reduzierten Chunk an alle</translation>
-    </message>
-    <message>
-        <source>both trees reduce and broadcast over the same link</source>
-        <translation>Reduce und Broadcast in beiden Bäumen über einen Link</translation>
-    </message>
-    <message>
-        <source>each worker reports that it is ready, so the quorum can be counted</source>
-        <translation>bereite Worker melden sich beim Worker, der das Quorum zählt</translation>
-    </message>
-    <message>
-        <source>in each hop, pairs of workers exchange full-size partial sums</source>
-        <translation>Partner tauschen in jedem Hop eine Teilsumme in Gradientengröße</translation>
-    </message>
-    <message>
-        <source>notifying all workers that the round has started (upper bound)</source>
-        <translation>obere Schranke für den Broadcast des Rundenstarts</translation>
-    </message>
-    <message>
-        <source>push of only 1/w of the gradient, Eq. 10</source>
-        <translation>Push von nur 1/w des Gradienten, Gl. 10</translation>
-    </message>
-    <message>
-        <source>push: sending gradients takes as long as pulling weights</source>
-        <translation>Push: dauert so lange wie der Pull der Gewichte</translation>
-    </message>
-    <message>
-        <source>reduce-scatter: each chunk goes to the worker that sums it</source>
-        <translation>Reduce-Scatter: Jeder Chunk geht an seinen Besitzer</translation>
-    </message>
-    <message>
-        <source>ring allreduce of the available gradients</source>
-        <translation>Ring-Allreduce der verfügbaren Gradienten</translation>
-    </message>
-    <message>
-        <source>the epoch ends when the slowest worker finishes its K steps</source>
-        <translation>die Epoche endet mit dem K-ten Push des langsamsten Workers</translation>
-    </message>
-    <message>
-        <source>the ring forwards chunks while the straggler computes, which saves time h (at most w-2 latencies per step)</source>
-        <translation>Zeitgewinn h durch Weiterleiten, während der Straggler rechnet, höchstens (w-2) alpha pro Schritt</translation>
-    </message>
-    <message>
-        <source>waiting for the slowest worker; receiving the other gradients meanwhile saves time h</source>
-        <translation>Warten auf den langsamsten Worker, abzüglich der Zeit h für den Empfang der anderen Gradienten</translation>
-    </message>
-    <message>
-        <source>workers receive the weights one packet (sigma bytes) apart, so some can push early</source>
-        <translation>Pulls enden im Abstand eines Pakets (sigma Bytes), daher beginnen die ersten Pushes früher</translation>
-    </message>
-    <message>
-        <source>The formula may overestimate the time needed to tell all workers that a round has started.</source>
-        <translation>Die Formel liefert nur eine obere Schranke für die Zeit, allen Workern den Rundenstart zu melden.</translation>
-    </message>
-    <message>
-        <source>pull: limited by the slower of a worker&apos;s link and the busiest server, which holds fraction f of the weights</source>
-        <translation>Pull: begrenzt durch den größten Shard (Anteil f der Gewichte) oder den Link eines Workers</translation>
-    </message>
-    <message>
-        <source>The network is not emulated, so its real bandwidth and latency may differ from the scenario&apos;s values, which the formula uses.</source>
-        <translation>Das Netzwerk wird nicht emuliert; seine echte Bandbreite und Latenz können daher von den Werten des Szenarios abweichen, mit denen die Formel rechnet.</translation>
-    </message>
-    <message>
-        <source>a round begins when Q workers (the quorum) are ready</source>
-        <translation>eine Runde beginnt, wenn Q Worker bereit sind</translation>
-    </message>
-    <message>
-        <source>allreduce of each worker&apos;s chunk across the R racks; B&apos; is the inter-rack bandwidth per worker</source>
-        <translation>Allreduce des Chunks jedes Workers über die R Racks; B&apos; ist die Bandbreite pro Worker zwischen den Racks</translation>
-    </message>
-    <message>
-        <source>arXiv 1909.02061 has no equation for this architecture. Ringside&apos;s formula describes the steady state.</source>
-        <translation>arXiv 1909.02061 hat für diese Architektur keine Gleichung. Die Formel beschreibt den eingeschwungenen Zustand.</translation>
-    </message>
-    <message>
-        <source>backward pass: weights are gathered again, except those of the last FSDP unit (fraction f of the model)</source>
-        <translation>Backward-Pass: erneut Allgather, außer für die letzte FSDP-Einheit (Anteil f der Gewichte)</translation>
-    </message>
-    <message>
-        <source>each of the G buckets needs its own collective operation, which pays the latency n times</source>
-        <translation>jeder der G Buckets ist eine eigene Kollektivoperation mit n Latenzen</translation>
-    </message>
-    <message>
-        <source>faster workers push more often; h is the harmonic mean of the workers&apos; step times, and cycle is the step time at compute time t_c</source>
-        <translation>schnellere Worker pushen öfter; h ist das harmonische Mittel ihrer Schrittzeiten, cycle die Schrittzeit bei Rechenzeit t_c</translation>
-    </message>
-    <message>
-        <source>overlapping communication with the backward pass saves time h per step</source>
-        <translation>die Überlappung von Kommunikation und Backward-Pass spart pro Schritt die Zeit h</translation>
-    </message>
-    <message>
-        <source>overlapping communication with the forward and backward passes saves time h per step</source>
-        <translation>die Überlappung der Kommunikation mit Forward- und Backward-Pass spart pro Schritt die Zeit h</translation>
-    </message>
-    <message>
-        <source>push: workers send compressed gradients (p bytes), partly while others pull their last packet (sigma bytes)</source>
-        <translation>Push: Worker senden komprimierte Gradienten (p Bytes), teils während andere noch ihr letztes Paket (sigma Bytes) empfangen</translation>
-    </message>
-    <message>
-        <source>pushes queue at the server, which is the bottleneck; cycle is the step time without queueing</source>
-        <translation>Pushes stehen am Server an, der der Engpass ist; cycle ist die Schrittzeit ohne Anstehen</translation>
-    </message>
-    <message>
-        <source>the links between racks (bandwidth B&apos;) are the bottleneck for every chunk</source>
-        <translation>die Links zwischen den Racks (Bandbreite B&apos;) sind für jeden Chunk der Engpass</translation>
-    </message>
-    <message>
-        <source>the servers take turns on each worker&apos;s link, one packet (s bytes) at a time</source>
-        <translation>die Server wechseln sich auf dem Link jedes Workers paketweise ab (je s Bytes)</translation>
-    </message>
-    <message>
-        <source>the slowest worker competes with the others for the server&apos;s link; cycle is that worker&apos;s step time</source>
-        <translation>der langsamste Worker konkurriert mit den anderen um den Link des Servers; cycle ist seine Schrittzeit</translation>
-    </message>
-    <message>
-        <source>transfer time of all hops; R of the ring&apos;s w links connect racks, with bandwidth B&apos; and latency alpha&apos;</source>
-        <translation>Übertragungszeit aller Hops; R der w Links des Rings verbinden Racks, mit Bandbreite B&apos; und Latenz alpha&apos;</translation>
-    </message>
-    <message>
-        <source>w is not a power of two, so each extra worker sends its gradient to a partner and receives the sum</source>
-        <translation>die Worker-Zahl ist keine Zweierpotenz, daher nimmt jeder überzählige Worker über einen Partner teil</translation>
-    </message>
-    <message>
-        <source>The formula does not cover workers in different racks finishing at different times.</source>
-        <translation>Die Formel erfasst nicht, dass Worker in verschiedenen Racks zu verschiedenen Zeiten fertig werden.</translation>
-    </message>
-    <message>
-        <source>allgathers and reduce-scatters of all FSDP units; t_hop is the mean transfer time in the ring through all racks</source>
-        <translation>Allgathers und Reduce-Scatters aller FSDP-Einheiten; t_hop ist die mittlere Übertragungszeit im Ring durch alle Racks</translation>
-    </message>
-    <message>
-        <source>the busiest link limits the trees between the R racks or the chain of g workers in each</source>
-        <translation>der am stärksten belastete Link begrenzt die Bäume zwischen den R Racks oder die Kette der g Worker in jedem Rack</translation>
-    </message>
-    <message>
-        <source>the links within racks are the bottleneck for every chunk</source>
-        <translation>die Links innerhalb der Racks sind für jeden Chunk der Engpass</translation>
-    </message>
-    <message>
-        <source>A step has m micro-batches, and each worker has v virtual stages. A stage&apos;s time per micro-batch is t_F forward and t_B = t_I + t_W backward, for the input and weight gradients.</source>
-        <translation>Ein Schritt hat m Mikro-Batches, jeder Worker v virtuelle Stufen. Pro Mikro-Batch braucht eine Stufe vorwärts t_F und rückwärts t_B = t_I + t_W für Eingabe- und Gewichtsgradient.</translation>
-    </message>
-    <message>
-        <source>The 1F1B formula does not cover different latencies between the stages.</source>
-        <translation>Die 1F1B-Formel berücksichtigt keine unterschiedlichen Latenzen zwischen den Stufen.</translation>
-    </message>
-    <message>
-        <source>The 1F1B formula is a lower bound, because activations and gradients compete for the same links.</source>
-        <translation>Die 1F1B-Formel ist eine untere Schranke, weil Aktivierungen und Gradienten um dieselben Verbindungen konkurrieren.</translation>
-    </message>
-    <message>
-        <source>The ZB-H1 formula does not cover weight gradients that take longer than the forward pass or the input gradient.</source>
-        <translation>Die ZB-H1-Formel gilt nicht, wenn der Gewichtsgradient länger dauert als der Forward-Pass oder der Eingabegradient.</translation>
-    </message>
-    <message>
-        <source>The formula does not cover allreduces that overlap the messages and passes of other stages.</source>
-        <translation>Die Formel berücksichtigt keine Allreduces, die sich mit Nachrichten und Passes anderer Stufen überlappen.</translation>
-    </message>
-    <message>
-        <source>The formula does not cover groups of workers that are spread unevenly over racks.</source>
-        <translation>Die Formel berücksichtigt keine Worker-Gruppen, die ungleich auf Racks verteilt sind.</translation>
-    </message>
-    <message>
-        <source>The formula does not cover shards or chunks of unequal size.</source>
-        <translation>Die Formel berücksichtigt keine ungleich großen Shards oder Chunks.</translation>
-    </message>
-    <message>
-        <source>The formula needs a valid split of the model.</source>
-        <translation>Die Formel braucht eine gültige Aufteilung des Modells.</translation>
-    </message>
-    <message>
-        <source>The formula of this pipeline schedule does not cover stages of unequal length.</source>
-        <translation>Die Formel dieses Pipeline-Schedules berücksichtigt keine ungleich langen Stufen.</translation>
-    </message>
-    <message>
-        <source>The formula of this pipeline schedule only estimates the time of messages between stages.</source>
-        <translation>Die Formel dieses Pipeline-Schedules schätzt die Dauer der Nachrichten zwischen den Stufen nur.</translation>
-    </message>
-    <message>
-        <source>The model cannot be split like this, so the formula uses the nearest valid split.</source>
-        <translation>So lässt sich das Modell nicht aufteilen; die Formel verwendet die nächste gültige Aufteilung.</translation>
-    </message>
-    <message>
-        <source>With gradient accumulation, t_c in the formula is the compute time of all batches of a step.</source>
-        <translation>Mit Gradientenakkumulation ist t_c in der Formel die Rechenzeit aller Batches eines Schritts.</translation>
-    </message>
-    <message>
-        <source>a later stage has more parameters, and its allreduce delays the next step by time h</source>
-        <translation>eine spätere Stufe hat mehr Parameter; ihr Allreduce verzögert den nächsten Schritt um die Zeit h</translation>
-    </message>
-    <message>
-        <source>activations and their gradients, A bytes each, cross between stages on the critical path</source>
-        <translation>Aktivierungen und ihre Gradienten (je A Byte) wechseln auf dem kritischen Pfad die Stufe</translation>
-    </message>
-    <message>
-        <source>after the update: allgather of each unit&apos;s weights</source>
-        <translation>nach dem Update: Allgather der Gewichte jeder Einheit</translation>
-    </message>
-    <message>
-        <source>each worker accumulates the gradients of several mini-batches per step</source>
-        <translation>jeder Worker akkumuliert pro Schritt die Gradienten mehrerer Mini-Batches</translation>
-    </message>
-    <message>
-        <source>formula_table.cpp lacks this architecture</source>
-        <translation>Diese Architektur fehlt in formula_table.cpp</translation>
-    </message>
-    <message>
-        <source>micro-batches queue for a link that is slower than the stages</source>
-        <translation>Mikro-Batches stauen sich vor einer Verbindung, die langsamer ist als die Stufen</translation>
-    </message>
-    <message>
-        <source>pipeline bubble: stages are idle while the pipeline fills and drains</source>
-        <translation>Pipeline-Blase: Stufen stehen still, während sich die Pipeline füllt und leert</translation>
-    </message>
-    <message>
-        <source>ring allreduce of the first worker&apos;s gradient (W_1 bytes) among the d replicas</source>
-        <translation>Ring-Allreduce des Gradienten des ersten Workers (W_1 Byte) über die d Replikate</translation>
-    </message>
-    <message>
-        <source>tensor allreduces lengthen the passes on the critical path</source>
-        <translation>Tensor-Allreduces verlängern die Passes auf dem kritischen Pfad</translation>
-    </message>
-    <message>
-        <source>the L layers need L-1 ring allreduces of activations or their gradients, A bytes on average</source>
-        <translation>die L Schichten brauchen L-1 Ring-Allreduces von Aktivierungen oder deren Gradienten, im Mittel A Byte</translation>
-    </message>
-    <message>
-        <source>the model is split unevenly, and the busiest worker computes for t_max per step</source>
-        <translation>das Modell ist ungleich aufgeteilt; der am stärksten belastete Worker rechnet t_max pro Schritt</translation>
-    </message>
-    <message>
-        <source>the p stages and t tensor ranks of a replica share the computation of each batch</source>
-        <translation>die p Stufen und t Tensor-Ränge eines Replikats teilen sich die Berechnung jedes Batches</translation>
-    </message>
-    <message>
-        <source>The time h saved by overlap depends on when each gradient bucket is ready. The published equations have no overlap term.</source>
-        <translation>Der Zeitgewinn h durch Überlappung hängt davon ab, wann jeder Bucket fertig ist. Die publizierten Gleichungen haben keinen Term für Überlappung.</translation>
-    </message>
-    <message>
-        <source>We know of no equation for this architecture in arXiv 1909.02061.</source>
-        <translation>Wir kennen in arXiv 1909.02061 keine Gleichung für diese Architektur.</translation>
-    </message>
-    <message>
-        <source>, for each of the k accumulated batches</source>
-        <translation>, für jeden der k akkumulierten Batches</translation>
-    </message>
-    <message>
-        <source>For messages between racks, B and alpha are the inter-rack bandwidth per worker and the inter-rack latency. A shared uplink is divided among the workers that cross it together.</source>
-        <translation>Für Nachrichten zwischen Racks sind B und alpha die Bandbreite pro Worker und die Latenz zwischen den Racks. Einen gemeinsamen Uplink teilen sich die Worker, die ihn gleichzeitig nutzen.</translation>
-    </message>
-    <message>
-        <source>The formula ignores the time and traffic of model synchronization.</source>
-        <translation>Die Formel ignoriert Zeit und Datenverkehr der Modellsynchronisierung.</translation>
-    </message>
-    <message>
-        <source>, and the GPUs would exceed their peak FLOP/s</source>
-        <translation>, und die GPUs überschritten ihre maximalen FLOP/s</translation>
-    </message>
-    <message>
-        <source>. Check the unit, the layout and the global batch.</source>
-        <translation>. Prüfen Sie die Einheit, das Layout und den globalen Batch.</translation>
-    </message>
-    <message>
-        <source>activations and their gradients cross between stages</source>
-        <translation>Aktivierungen und ihre Gradienten wechseln die Stufe</translation>
-    </message>
-    <message>
-        <source>forward passes that are repeated to save memory</source>
-        <translation>Vorwärtsdurchläufe, die wiederholt werden, um Speicher zu sparen</translation>
-    </message>
-    <message>
-        <source>the part of the exchange among the replicas that the passes do not hide</source>
-        <translation>der Teil des Austauschs zwischen den Replikaten, den die Durchläufe nicht verbergen</translation>
-    </message>
-    <message>
-        <source>Compute times vary. Delays partly even out between averaging steps, so h is computed period by period from the scenario&apos;s times.</source>
-        <translation>Die Rechenzeiten schwanken. Verzögerungen gleichen sich zwischen den Mittelungen teilweise aus, daher wird h Periode für Periode aus den Zeiten des Szenarios berechnet.</translation>
-    </message>
-    <message>
-        <source>Compute times vary. Workers wait only for their neighbours, so h is computed step by step from the scenario&apos;s times.</source>
-        <translation>Die Rechenzeiten schwanken. Worker warten nur auf ihre Nachbarn, daher wird h Schritt für Schritt aus den Zeiten des Szenarios berechnet.</translation>
-    </message>
-    <message>
-        <source>waiting for slower neighbours; h is the step time on links that take no time</source>
-        <translation>Warten auf langsamere Nachbarn; h ist die Schrittzeit bei Links ohne Übertragungszeit</translation>
-    </message>
-    <message>
-        <source>waiting for the slowest worker of each period; h is its mean compute time over the H steps</source>
-        <translation>Warten auf den langsamsten Worker jeder Periode; h ist seine mittlere Rechenzeit über die H Schritte</translation>
-    </message>
-    <message>
-        <source>Eqs. 16-18 of arXiv 1909.02061 describe an exchange of chunks (p2p-sharded). Here, each worker sends its full gradient to all others.</source>
-        <translation>Gl. 16-18 aus arXiv 1909.02061 beschreiben einen Austausch von Chunks (p2p-sharded). Hier sendet jeder Worker seinen ganzen Gradienten an alle anderen.</translation>
-    </message>
-    <message>
-        <source>Eqs. 16-18 of arXiv 1909.02061 describe this architecture. They omit only the latency.</source>
-        <translation>Gl. 16-18 aus arXiv 1909.02061 beschreiben diese Architektur. Ihnen fehlt nur die Latenz.</translation>
-    </message>
-    <message>
-        <source>The time h saved by overlap assumes that layers are sent in the order of the backward pass.</source>
-        <translation>Die durch Überlappung gesparte Zeit h setzt voraus, dass die Schichten in der Reihenfolge des Backward-Pass gesendet werden.</translation>
-    </message>
-    <message>
-        <source>activation window: workers that are still computing delay their contributions (upper bound)</source>
-        <translation>Aktivierungsfenster: Worker, die noch rechnen, verzögern ihren Beitrag (obere Schranke)</translation>
-    </message>
-    <message>
-        <source>overlapping communication with both passes saves time h per step</source>
-        <translation>die Überlappung der Kommunikation mit beiden Pässen spart pro Schritt die Zeit h</translation>
-    </message>
-    <message>
-        <source>A transformer&apos;s times come from efficiencies that were fitted to published runs.</source>
-        <translation>Die Zeiten eines Transformers beruhen auf Wirkungsgraden, die an veröffentlichte Läufe angepasst wurden.</translation>
-    </message>
-    <message>
-        <source>The formula only estimates how much of the communication the passes hide.</source>
-        <translation>Die Formel schätzt nur, wie viel Kommunikation das Rechnen verdeckt.</translation>
-    </message>
-    <message>
-        <source>The run was not simulated to its end, so faults other than slowdowns are left out.</source>
-        <translation>Der Lauf wurde nicht bis zum Ende simuliert, daher fehlen alle Störungen außer Verlangsamungen.</translation>
-    </message>
-    <message>
-        <source>A short run may need one more round for its last samples.</source>
-        <translation>Ein kurzer Lauf kann für seine letzten Samples eine weitere Runde brauchen.</translation>
-    </message>
-    <message>
-        <source>the passes and the update, as a mean of the stages</source>
-        <translation>die Durchläufe und das Update, gemittelt über die Stufen</translation>
-    </message>
-    <message>
-        <source>N ring allreduces of the weights per epoch: one every H steps, and one after the last step</source>
-        <translation>N Ring-Allreduces der Gewichte pro Epoche: einer alle H Schritte und einer nach dem letzten Schritt</translation>
-    </message>
-    <message>
-        <source>The formula only approximates rounds of several local steps.</source>
-        <translation>Runden mit mehreren lokalen Schritten erfasst die Formel nur näherungsweise.</translation>
-    </message>
-    <message>
-        <source>communication not hidden by computation</source>
-        <translation>Kommunikation, die das Rechnen nicht verdeckt</translation>
-    </message>
-    <message>
-        <source>each worker sends all its weights to one peer</source>
-        <translation>jeder Worker sendet alle seine Gewichte an einen Partner</translation>
-    </message>
-    <message>
-        <source>On one computer, computing and communication use the same cores, so the difference cannot be split into causes.</source>
-        <translation>Auf einem einzelnen Rechner nutzen Berechnung und Kommunikation dieselben Kerne. Die Differenz lässt sich daher nicht nach Ursachen aufteilen.</translation>
-    </message>
-    <message>
-        <source>The run used shaped links. This time includes its start-up, which the points of Measure exclude.</source>
-        <translation>Der Lauf nutzte gedrosselte Verbindungen. Diese Zeit enthält seinen Anlauf, die Punkte von „Messen“ dagegen nicht.</translation>
-    </message>
-    <message>
-        <source>The computer was busy, which can look like a slower link.</source>
-        <translation>Der Computer war ausgelastet, was wie eine langsamere Verbindung aussehen kann.</translation>
-    </message>
-</context>
-<context>
     <name>ThroughputFigure</name>
     <message>
         <source>Throughput</source>
@@ -16218,20 +17453,6 @@ Kein einzelner Worker war Letzter.</translation>
         <source>%1× as much as %2</source>
         <translation>%1× so viel wie %2</translation>
     </message>
-    <message numerus="yes">
-        <source>%n point(s) less than %1</source>
-        <translation>
-            <numerusform>%n Punkt weniger als %1</numerusform>
-            <numerusform>%n Punkte weniger als %1</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n point(s) more than %1</source>
-        <translation>
-            <numerusform>%n Punkt mehr als %1</numerusform>
-            <numerusform>%n Punkte mehr als %1</numerusform>
-        </translation>
-    </message>
     <message>
         <source>Row %1</source>
         <translation>Zeile %1</translation>
@@ -16356,382 +17577,80 @@ Kein einzelner Worker war Letzter.</translation>
         <source>This time counts only after the change at %1.</source>
         <translation>Diese Zeit zählt erst ab der Änderung bei %1.</translation>
     </message>
+    <message>
+        <source>%n point less than %1</source>
+        <translation>%n Punkt weniger als %1</translation>
+    </message>
+    <message>
+        <source>%n points less than %1</source>
+        <translation>%n Punkte weniger als %1</translation>
+    </message>
+    <message>
+        <source>%n point more than %1</source>
+        <translation>%n Punkt mehr als %1</translation>
+    </message>
+    <message>
+        <source>%n points more than %1</source>
+        <translation>%n Punkte mehr als %1</translation>
+    </message>
 </context>
 <context>
     <name>UnitText</name>
-    <message numerus="yes">
-        <source>%n sample(s)</source>
-        <translation>
-            <numerusform>%n Sample</numerusform>
-            <numerusform>%n Samples</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n step(s)</source>
-        <translation>
-            <numerusform>%n Schritt</numerusform>
-            <numerusform>%n Schritte</numerusform>
-        </translation>
-    </message>
     <message>
         <source>%1 epochs</source>
         <translation>%1 Epochen</translation>
     </message>
-    <message numerus="yes">
-        <source>%n epoch(s)</source>
-        <translation>
-            <numerusform>%n Epoche</numerusform>
-            <numerusform>%n Epochen</numerusform>
-        </translation>
+    <message>
+        <source>%n sample</source>
+        <translation>%n Sample</translation>
     </message>
-    <message numerus="yes">
-        <source>%n round(s)</source>
-        <translation>
-            <numerusform>%n Runde</numerusform>
-            <numerusform>%n Runden</numerusform>
-        </translation>
+    <message>
+        <source>%n samples</source>
+        <translation>%n Samples</translation>
     </message>
-    <message numerus="yes">
-        <source>%n worker(s)</source>
-        <translation>
-            <numerusform>%n Worker</numerusform>
-            <numerusform>%n Worker</numerusform>
-        </translation>
+    <message>
+        <source>%n step</source>
+        <translation>%n Schritt</translation>
     </message>
-    <message numerus="yes">
-        <source>%n server(s)</source>
-        <translation>
-            <numerusform>%n Server</numerusform>
-            <numerusform>%n Server</numerusform>
-        </translation>
+    <message>
+        <source>%n steps</source>
+        <translation>%n Schritte</translation>
+    </message>
+    <message>
+        <source>%n epoch</source>
+        <translation>%n Epoche</translation>
+    </message>
+    <message>
+        <source>%n epochs</source>
+        <translation>%n Epochen</translation>
+    </message>
+    <message>
+        <source>%n round</source>
+        <translation>%n Runde</translation>
+    </message>
+    <message>
+        <source>%n rounds</source>
+        <translation>%n Runden</translation>
+    </message>
+    <message>
+        <source>%n worker</source>
+        <translation>%n Worker</translation>
+    </message>
+    <message>
+        <source>%n workers</source>
+        <translation>%n Worker</translation>
+    </message>
+    <message>
+        <source>%n server</source>
+        <translation>%n Server</translation>
+    </message>
+    <message>
+        <source>%n servers</source>
+        <translation>%n Server</translation>
     </message>
 </context>
 <context>
     <name>Validation</name>
-    <message>
-        <source>conflicts with the setting “%1”</source>
-        <translation>passt nicht zur Einstellung „%1“</translation>
-    </message>
-    <message>
-        <source>needs the setting “%1”</source>
-        <translation>braucht die Einstellung „%1“</translation>
-    </message>
-    <message>
-        <source>this value is not possible with the architecture “%1”</source>
-        <translation>Dieser Wert ist mit der Architektur „%1“ nicht möglich</translation>
-    </message>
-    <message>
-        <source>this value is not possible with a transformer</source>
-        <translation>Dieser Wert ist mit einem Transformer nicht möglich</translation>
-    </message>
-    <message>
-        <source>this value is not possible with this Python code</source>
-        <translation>Dieser Wert ist mit diesem Python-Code nicht möglich</translation>
-    </message>
-    <message>
-        <source>the first layer must have size %1 for this dataset</source>
-        <translation>Die erste Schicht muss für diesen Datensatz die Größe %1 haben</translation>
-    </message>
-    <message>
-        <source>the last layer must have size %1 for this dataset</source>
-        <translation>Die letzte Schicht muss für diesen Datensatz die Größe %1 haben</translation>
-    </message>
-    <message>
-        <source>The global batch (batch × replicas × accumulation) is %1 samples, but the dataset has only %2</source>
-        <translation>Der globale Batch (Batch × Replikate × Akkumulation) umfasst %1 Samples, der Datensatz aber nur %2</translation>
-    </message>
-    <message>
-        <source>the last layer must have a size from %1 to %2 for this dataset</source>
-        <translation>Die letzte Schicht muss für diesen Datensatz eine Größe von %1 bis %2 haben</translation>
-    </message>
-    <message>
-        <source>must be from %1 to %2</source>
-        <translation>muss zwischen %1 und %2 liegen</translation>
-    </message>
-    <message>
-        <source>must be above %1 and at most %2</source>
-        <translation>muss größer als %1 und höchstens %2 sein</translation>
-    </message>
-    <message>
-        <source>must be at least %1 and below %2</source>
-        <translation>muss mindestens %1 und kleiner als %2 sein</translation>
-    </message>
-    <message>
-        <source>must be at most %1 bytes long</source>
-        <translation>darf höchstens %1 Bytes lang sein</translation>
-    </message>
-    <message>
-        <source>must be one line without control characters</source>
-        <translation>muss eine Zeile ohne Steuerzeichen sein</translation>
-    </message>
-    <message>
-        <source>must not contain a zero byte</source>
-        <translation>darf kein Nullbyte enthalten</translation>
-    </message>
-    <message>
-        <source>must be 16 or 32</source>
-        <translation>muss 16 oder 32 sein</translation>
-    </message>
-    <message>
-        <source>must have at least one row</source>
-        <translation>braucht mindestens eine Zeile</translation>
-    </message>
-    <message>
-        <source>must hold at least one time in seconds</source>
-        <translation>braucht mindestens eine Zeit in Sekunden</translation>
-    </message>
-    <message>
-        <source>sort the rows by size and list each size once</source>
-        <translation>Sortieren Sie die Zeilen nach Größe und nennen Sie jede Größe nur einmal</translation>
-    </message>
-    <message>
-        <source>the fractions must add up to 1, not %1</source>
-        <translation>Die Anteile müssen zusammen 1 ergeben, nicht %1</translation>
-    </message>
-    <message>
-        <source>each name may appear only once</source>
-        <translation>Jeder Name darf nur einmal vorkommen</translation>
-    </message>
-    <message>
-        <source>must not be below the shortest time</source>
-        <translation>darf nicht unter der kürzesten Zeit liegen</translation>
-    </message>
-    <message>
-        <source>the lower limit must not exceed the upper limit</source>
-        <translation>Die Untergrenze darf nicht über der Obergrenze liegen</translation>
-    </message>
-    <message>
-        <source>must have one entry for each of the %1 workers</source>
-        <translation>braucht einen Eintrag für jeden der %1 Worker</translation>
-    </message>
-    <message>
-        <source>must name one of the workers 0 to %1</source>
-        <translation>muss einen der Worker 0 bis %1 nennen</translation>
-    </message>
-    <message>
-        <source>must be at most the number of workers, %1</source>
-        <translation>darf die Zahl der Worker (%1) nicht überschreiten</translation>
-    </message>
-    <message>
-        <source>must name one of the nodes %1 to %2</source>
-        <translation>muss einen der Knoten %1 bis %2 nennen</translation>
-    </message>
-    <message>
-        <source>give each machine a name, such as pc1</source>
-        <translation>Geben Sie jedem Rechner einen Namen, etwa pc1</translation>
-    </message>
-    <message>
-        <source>cannot be combined with a transformer or with measured allreduce times</source>
-        <translation>ist mit einem Transformer oder gemessenen Allreduce-Zeiten nicht möglich</translation>
-    </message>
-    <message>
-        <source>must fill whole nodes of %1 GPUs, as %2 or %3 do</source>
-        <translation>muss ganze Knoten mit %1 GPUs füllen, etwa %2 oder %3</translation>
-    </message>
-    <message>
-        <source>%1 workers cannot be split evenly into %2 racks</source>
-        <translation>%1 Worker lassen sich nicht gleichmäßig auf %2 Racks verteilen</translation>
-    </message>
-    <message>
-        <source>must be on for a simulation</source>
-        <translation>muss für eine Simulation eingeschaltet sein</translation>
-    </message>
-    <message>
-        <source>a simulation cannot measure compute times</source>
-        <translation>Eine Simulation kann keine Rechenzeiten messen</translation>
-    </message>
-    <message>
-        <source>the run could last %1 days of cluster time, but the limit is %2</source>
-        <translation>Der Lauf könnte %1 Tage Clusterzeit dauern, möglich sind aber nur %2</translation>
-    </message>
-    <message>
-        <source>is too slow: the script would outlast the range of cluster time</source>
-        <translation>ist zu langsam: Das Skript würde den Bereich der Clusterzeit überschreiten</translation>
-    </message>
-    <message>
-        <source>the run needs %1 %2 of memory, but only %3 %4 is available</source>
-        <translation>Der Lauf braucht %1 %2 Speicher, verfügbar sind aber nur %3 %4</translation>
-    </message>
-    <message>
-        <source>must not exceed the model&apos;s %1 tensors, because each server holds whole tensors</source>
-        <translation>darf die %1 Tensoren des Modells nicht überschreiten, weil jeder Server ganze Tensoren hält</translation>
-    </message>
-    <message>
-        <source>needs ZeRO stage 3</source>
-        <translation>braucht ZeRO-Stufe 3</translation>
-    </message>
-    <message>
-        <source>each unit must contain at least one layer</source>
-        <translation>Jede Einheit muss mindestens eine Schicht enthalten</translation>
-    </message>
-    <message>
-        <source>%1 workers cannot be split evenly into %2 replicas</source>
-        <translation>%1 Worker lassen sich nicht gleichmäßig auf %2 Replikate verteilen</translation>
-    </message>
-    <message>
-        <source>the %1 workers of a replica cannot be split evenly into stages of %2 tensor ranks</source>
-        <translation>Die %1 Worker eines Replikats lassen sich nicht in Stufen mit je %2 Tensor-Rängen teilen</translation>
-    </message>
-    <message>
-        <source>%1 heads cannot be split evenly among %2 tensor ranks</source>
-        <translation>%1 Köpfe lassen sich nicht gleichmäßig auf %2 Tensor-Ränge verteilen</translation>
-    </message>
-    <message>
-        <source>%1 hidden units cannot be split among %2 tensor ranks</source>
-        <translation>%1 verdeckte Neuronen lassen sich nicht auf %2 Tensor-Ränge verteilen</translation>
-    </message>
-    <message>
-        <source>tensor parallelism needs an even number of layers</source>
-        <translation>Tensor-Parallelität braucht eine gerade Zahl von Schichten</translation>
-    </message>
-    <message>
-        <source>interleaving needs at least 2 stages</source>
-        <translation>Verschränken braucht mindestens 2 Stufen</translation>
-    </message>
-    <message>
-        <source>the stages need at least %1 layers, but the model has %2</source>
-        <translation>Die Stufen brauchen mindestens %1 Schichten, das Modell hat aber %2</translation>
-    </message>
-    <message>
-        <source>the stages need %1 layers, but an MLP has at most %2</source>
-        <translation>Die Stufen brauchen %1 Schichten, ein MLP hat aber höchstens %2</translation>
-    </message>
-    <message>
-        <source>must have one entry for each of the model&apos;s %1 layers</source>
-        <translation>braucht einen Eintrag für jede der %1 Schichten des Modells</translation>
-    </message>
-    <message>
-        <source>must have one entry for each of the %1 stages</source>
-        <translation>braucht einen Eintrag für jede der %1 Stufen</translation>
-    </message>
-    <message>
-        <source>must add up to the model&apos;s %1 layers</source>
-        <translation>muss zusammen die %1 Schichten des Modells ergeben</translation>
-    </message>
-    <message>
-        <source>must give every stage of an MLP at least 1 layer</source>
-        <translation>muss jeder Stufe eines MLP mindestens 1 Schicht geben</translation>
-    </message>
-    <message>
-        <source>a batch of %1 samples cannot be split evenly into %2 micro-batches</source>
-        <translation>Ein Batch von %1 Samples lässt sich nicht gleichmäßig in %2 Mikro-Batches teilen</translation>
-    </message>
-    <message>
-        <source>must be a multiple of the %1 stages for the interleaved schedule</source>
-        <translation>muss beim verschränkten Schedule ein Vielfaches der %1 Stufen sein</translation>
-    </message>
-    <message>
-        <source>a model can be split only if its layers are known, not just its size</source>
-        <translation>Ein Modell lässt sich nur aufteilen, wenn neben der Größe auch die Schichten bekannt sind</translation>
-    </message>
-    <message>
-        <source>a pipeline accumulates gradients over its micro-batches instead</source>
-        <translation>Eine Pipeline akkumuliert die Gradienten stattdessen über ihre Mikro-Batches</translation>
-    </message>
-    <message>
-        <source>No layout of %1 workers has a global batch of %2</source>
-        <translation>Kein Layout mit %1 Workern hat einen globalen Batch von %2</translation>
-    </message>
-    <message>
-        <source>must be at least %1 for the weights and gradients of this precision</source>
-        <translation>muss für Gewichte und Gradienten in diesem Zahlenformat mindestens %1 sein</translation>
-    </message>
-    <message>
-        <source>must divide the hidden size %1</source>
-        <translation>muss die Modellbreite %1 teilen</translation>
-    </message>
-    <message>
-        <source>must divide the %1 attention heads</source>
-        <translation>muss die Zahl der Attention-Köpfe (%1) teilen</translation>
-    </message>
-    <message>
-        <source>a transformer needs a GPU and its memory size</source>
-        <translation>Ein Transformer braucht eine GPU und deren Speichergröße</translation>
-    </message>
-    <message>
-        <source>must be at most 50 % with fp32</source>
-        <translation>darf mit fp32 höchstens 50 % sein</translation>
-    </message>
-    <message>
-        <source>a transformer needs ring allreduce, sharding, pipeline or tensor parallelism</source>
-        <translation>Ein Transformer braucht Ring-Allreduce, Sharding, Pipeline- oder Tensor-Parallelität</translation>
-    </message>
-    <message>
-        <source>an MLP has no attention scores to recompute selectively</source>
-        <translation>Ein MLP hat keine Attention-Werte, die sich selektiv neu berechnen ließen</translation>
-    </message>
-    <message>
-        <source>needs a transformer, or pipeline or tensor parallelism</source>
-        <translation>braucht einen Transformer oder Pipeline- oder Tensor-Parallelität</translation>
-    </message>
-    <message>
-        <source>must list 2 to 32 layers, starting with the input layer</source>
-        <translation>muss 2 bis 32 Schichten nennen, beginnend mit der Eingabeschicht</translation>
-    </message>
-    <message>
-        <source>the model can have at most %1 parameters</source>
-        <translation>Das Modell darf höchstens %1 Parameter haben</translation>
-    </message>
-    <message>
-        <source>the model needs at least one parameter per worker and server</source>
-        <translation>Das Modell braucht mindestens einen Parameter pro Worker und Server</translation>
-    </message>
-    <message>
-        <source>the first layer can have at most %1 inputs for this dataset</source>
-        <translation>Die erste Schicht darf für diesen Datensatz höchstens %1 Eingänge haben</translation>
-    </message>
-    <message>
-        <source>a regression needs the mean squared error</source>
-        <translation>Eine Regression braucht den mittleren quadratischen Fehler</translation>
-    </message>
-    <message>
-        <source>a regression dataset has no classes to partition by</source>
-        <translation>Ein Regressionsdatensatz hat keine Klassen, nach denen er sich aufteilen ließe</translation>
-    </message>
-    <message>
-        <source>must name the folder that holds the four IDX files</source>
-        <translation>muss den Ordner mit den vier IDX-Dateien nennen</translation>
-    </message>
-    <message>
-        <source>must name the CSV file</source>
-        <translation>muss die CSV-Datei nennen</translation>
-    </message>
-    <message>
-        <source>must be one character, &quot;tab&quot; or &quot;space&quot;</source>
-        <translation>muss ein Zeichen, „tab“ oder „space“ sein</translation>
-    </message>
-    <message>
-        <source>must be a point or a comma</source>
-        <translation>muss ein Punkt oder ein Komma sein</translation>
-    </message>
-    <message>
-        <source>%1 sends nothing to %2</source>
-        <translation>%1 sendet nichts an %2</translation>
-    </message>
-    <message>
-        <source>there is no link between %1 and %2</source>
-        <translation>Zwischen %1 und %2 gibt es keinen Link</translation>
-    </message>
-    <message>
-        <source>must be a worker, not a server</source>
-        <translation>muss ein Worker sein, kein Server</translation>
-    </message>
-    <message>
-        <source>the end of a fault needs a time, not a step</source>
-        <translation>Das Ende einer Störung braucht eine Zeit, keinen Schritt</translation>
-    </message>
-    <message>
-        <source>this setting cannot change during a run</source>
-        <translation>Diese Einstellung lässt sich während eines Laufs nicht ändern</translation>
-    </message>
-    <message>
-        <source>must be at most %1 for Python code</source>
-        <translation>darf für Python-Code höchstens %1 sein</translation>
-    </message>
-    <message>
-        <source>must be %1. For another number, run the script again</source>
-        <translation>muss %1 sein. Führen Sie das Skript für eine andere Zahl erneut aus</translation>
-    </message>
     <message>
         <source>Install the package dataset-fashion-mnist first.</source>
         <translation>Installieren Sie zuerst das Paket dataset-fashion-mnist.</translation>

@@ -2,54 +2,6 @@
 <!DOCTYPE TS>
 <TS version="2.1" language="en" sourcelanguage="en">
 <context>
-    <name>ArchitectureOptions</name>
-    <message numerus="yes">
-        <source>%n rack(s)</source>
-        <translation>
-            <numerusform>%n rack</numerusform>
-            <numerusform>%n racks</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n replica(s)</source>
-        <translation>
-            <numerusform>%n replica</numerusform>
-            <numerusform>%n replicas</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n server(s)</source>
-        <translation>
-            <numerusform>%n server</numerusform>
-            <numerusform>%n servers</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>period of %n step(s)</source>
-        <translation>
-            <numerusform>period of %n step</numerusform>
-            <numerusform>period of %n steps</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n micro-batch(es)</source>
-        <translation>
-            <numerusform>%n micro-batch</numerusform>
-            <numerusform>%n micro-batches</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
-    <name>Choices</name>
-    <message numerus="yes">
-        <source>%n random worker(s) delayed by %1</source>
-        <translation>
-            <numerusform>%n random worker delayed by %1</numerusform>
-            <numerusform>%n random workers delayed by %1</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
     <name>Conclusion</name>
     <message numerus="yes">
         <source>%1 accuracy is not reached with every seed in %n epoch(s)</source>
@@ -149,23 +101,6 @@
     </message>
 </context>
 <context>
-    <name>Price</name>
-    <message numerus="yes">
-        <source>Ends %n point(s) higher</source>
-        <translation>
-            <numerusform>Ends %n point higher</numerusform>
-            <numerusform>Ends %n points higher</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Ends %n point(s) lower</source>
-        <translation>
-            <numerusform>Ends %n point lower</numerusform>
-            <numerusform>Ends %n points lower</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
     <name>ResidualText</name>
     <message numerus="yes">
         <source>%1 processes shared %n core(s).</source>
@@ -182,50 +117,6 @@
         <translation>
             <numerusform>Waiting for %n machine.</numerusform>
             <numerusform>Waiting for %n machines.</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
-    <name>ScenarioField</name>
-    <message numerus="yes">
-        <source>%1 and %n more setting(s)</source>
-        <translation>
-            <numerusform>%1 and %n more setting</numerusform>
-            <numerusform>%1 and %n more settings</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
-    <name>SettingText</name>
-    <message numerus="yes">
-        <source>%n epoch(s)</source>
-        <translation>
-            <numerusform>%n epoch</numerusform>
-            <numerusform>%n epochs</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n bucket(s)</source>
-        <translation>
-            <numerusform>%n bucket</numerusform>
-            <numerusform>%n buckets</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n GPU(s) per node</source>
-        <translation>
-            <numerusform>%n GPU per node</numerusform>
-            <numerusform>%n GPUs per node</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
-    <name>SetupSummary</name>
-    <message numerus="yes">
-        <source>%n node(s) of %1 GPUs</source>
-        <translation>
-            <numerusform>%n node of %1 GPUs</numerusform>
-            <numerusform>%n nodes of %1 GPUs</numerusform>
         </translation>
     </message>
 </context>
@@ -342,68 +233,6 @@
         <translation>
             <numerusform>over %n step</numerusform>
             <numerusform>over %n steps</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
-    <name>Tried</name>
-    <message numerus="yes">
-        <source>%n point(s) less than %1</source>
-        <translation>
-            <numerusform>%n point less than %1</numerusform>
-            <numerusform>%n points less than %1</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n point(s) more than %1</source>
-        <translation>
-            <numerusform>%n point more than %1</numerusform>
-            <numerusform>%n points more than %1</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
-    <name>UnitText</name>
-    <message numerus="yes">
-        <source>%n sample(s)</source>
-        <translation>
-            <numerusform>%n sample</numerusform>
-            <numerusform>%n samples</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n step(s)</source>
-        <translation>
-            <numerusform>%n step</numerusform>
-            <numerusform>%n steps</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n epoch(s)</source>
-        <translation>
-            <numerusform>%n epoch</numerusform>
-            <numerusform>%n epochs</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n round(s)</source>
-        <translation>
-            <numerusform>%n round</numerusform>
-            <numerusform>%n rounds</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n worker(s)</source>
-        <translation>
-            <numerusform>%n worker</numerusform>
-            <numerusform>%n workers</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n server(s)</source>
-        <translation>
-            <numerusform>%n server</numerusform>
-            <numerusform>%n servers</numerusform>
         </translation>
     </message>
 </context>

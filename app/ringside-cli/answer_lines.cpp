@@ -10,26 +10,16 @@
 #include "engine/words/verdict_words.h"
 
 #include <QLocale>
-#include <QRegularExpression>
+
 #include <nlohmann/json.hpp>
 
 namespace ringside {
 
 namespace {
 
-/// Resolves "2 rack(s)". Qt's English translation would need an application object, which changes
-/// the C locale, and lrelease, which a build without the GUI does not require.
-std::string withPlurals(QString text) {
-    text.replace(QRegularExpression(QStringLiteral(R"((?<![\d.,])(1 [A-Za-z -]+)\(e?s\))")),
-        QStringLiteral("\\1"));
-    text.replace(
-        QRegularExpression(QStringLiteral(R"((?<=[A-Za-z])\((e?s)\))")), QStringLiteral("\\1"));
-    return text.toStdString();
-}
-
 /// Names from a run file, such as that of its Python code, must not control the terminal.
 std::string labelledLine(const char* label, const QString& text) {
-    return text.isEmpty() ? "" : label + shownText(withPlurals(text)) + '\n';
+    return text.isEmpty() ? "" : label + shownText(text.toStdString()) + '\n';
 }
 
 /// Empty if the headline is "Out of memory".
@@ -78,9 +68,9 @@ std::string answerLines(const ComparedRun& run, const ComparedRun* first) {
 nlohmann::ordered_json answerJson(const ComparedRun& run, const ComparedRun* first) {
     using Json = nlohmann::ordered_json;
     const SetupAnswer answer = englishAnswer(run, first);
-    return {{"headline", withPlurals(standaloneHeadline(answer))},
-        {"cause", withPlurals(answer.cause)},
-        {"baseline", answer.baseline ? Json(withPlurals(answer.baseline->name)) : Json()},
+    return {{"headline", standaloneHeadline(answer).toStdString()},
+        {"cause", answer.cause.toStdString()},
+        {"baseline", answer.baseline ? Json(answer.baseline->name.toStdString()) : Json()},
         {"factor", answer.factor ? Json(*answer.factor) : Json()}};
 }
 

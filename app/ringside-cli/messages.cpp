@@ -5,9 +5,12 @@
 #include "engine/base/shown_text.h"
 #include "engine/node/node.h"
 #include "engine/shaping/shaping_unavailable.h"
+#include "engine/words/error_json.h"
 
 #include <algorithm>
+#include <cstdlib>
 #include <iostream>
+#include <unistd.h>
 
 namespace ringside {
 
@@ -22,15 +25,22 @@ void say(std::string_view text) {
     std::cerr << "ringside-cli: " + shownText(text) + '\n' << std::flush;
 }
 
+static void repeatForGui(const Error& error) {
+    if (const char* gui = std::getenv(jsonErrorsVariable); gui && gui == std::to_string(getppid()))
+        std::cerr << errorToJson(error) + '\n' << std::flush;
+}
+
 int sayException() {
     try {
         throw;
     } catch (const ScenarioError& error) {
         for (const Fault& fault : error.faults())
             say(sentence(fault.path.empty() ? fault.sentence : fault.path + ": " + fault.sentence));
+        repeatForGui(error);
         return exitCode::wrongArguments;
     } catch (const FileError& error) {
         say(sentence(error.what()));
+        repeatForGui(error);
         return exitCode::fileTrouble;
     } catch (const ShapingUnavailable& error) {
         say(error.what()); // it may end with a command to copy

@@ -285,10 +285,9 @@ LayoutReport rankTransformerLayouts(
         search.addOwnRow(rows);
     if (rows.empty())
         throw ScenarioError("",
-            "No layout of " + std::to_string(scenario.cluster.workers)
-                + " workers has a global batch of " + std::to_string(report.globalBatch)
-                + ": the replicas must divide it, into at most 4,096 micro-batches of at most 32 "
-                  "sequences each.");
+            phrase("No layout of %1 workers has a global batch of %2: the replicas must divide it, "
+                   "into at most 4,096 micro-batches of at most 32 sequences each.",
+                {scenario.cluster.workers, report.globalBatch}));
     estimateLeadingRows(rows, keepGoing);
     rows.front().needless = false;
     for (Layout& row : rows) {

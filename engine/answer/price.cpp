@@ -79,7 +79,8 @@ QString trainingLengthText(const Scenario& baseline, const Scenario& current) {
     const TrainingSettings &own = current.training, &other = baseline.training;
     if (own.steps || other.steps || own.epochs != other.epochs)
         return PriceText::tr("%1 samples").arg(countText(samplesTrained(current)));
-    return QCoreApplication::translate("SettingText", "%n epoch(s)", nullptr, own.epochs);
+    return pluralText(own.epochs, QCoreApplication::translate("SettingText", "%n epoch"),
+        QCoreApplication::translate("SettingText", "%n epochs"));
 }
 
 /// The factor moves by up to 30 % between sets of seeds, so it is given only roughly.
@@ -109,8 +110,10 @@ QString finalDifferenceText(const LearningComparison& learning, const Scenario& 
                          : PriceText::tr("Ends with a %1 % higher loss"))
             .arg(countText(std::llround(100 * std::min(std::abs(own / other - 1), 1e12))));
     const int points = static_cast<int>(std::lround(std::abs(own - other)));
-    return isBetter ? PriceText::tr("Ends %n point(s) higher", nullptr, points)
-                    : PriceText::tr("Ends %n point(s) lower", nullptr, points);
+    return isBetter ? pluralText(points, PriceText::tr("Ends %n point higher"),
+               PriceText::tr("Ends %n points higher"))
+                    : pluralText(points, PriceText::tr("Ends %n point lower"),
+                        PriceText::tr("Ends %n points lower"));
 }
 
 QString targetText(const Scenario& scenario, double quality) {

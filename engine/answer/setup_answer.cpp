@@ -59,8 +59,10 @@ QString comparisonText(ComparedAs measure, double value, double other, const QSt
         return HeadlineText::tr("the same as %1").arg(otherName);
     if (measure == ComparedAs::Share)
         return (isLess
-                ? HeadlineText::tr("%n point(s) less than %1", nullptr, static_cast<int>(percent))
-                : HeadlineText::tr("%n point(s) more than %1", nullptr, static_cast<int>(percent)))
+                ? pluralText(static_cast<int>(percent), HeadlineText::tr("%n point less than %1"),
+                    HeadlineText::tr("%n points less than %1"))
+                : pluralText(static_cast<int>(percent), HeadlineText::tr("%n point more than %1"),
+                    HeadlineText::tr("%n points more than %1")))
             .arg(otherName);
     return (isLess ? HeadlineText::tr("%1 % less than %2") : HeadlineText::tr("%1 % more than %2"))
         .arg(QString::number(percent), otherName);

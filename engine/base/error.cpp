@@ -4,8 +4,8 @@
 namespace ringside {
 
 namespace {
-std::string sentences(const std::vector<Fault>& faults) {
-    std::string text;
+Phrase sentences(const std::vector<Fault>& faults) {
+    Phrase text;
     for (const Fault& fault : faults) {
         if (!text.empty())
             text += '\n';
@@ -15,11 +15,15 @@ std::string sentences(const std::vector<Fault>& faults) {
 }
 } // namespace
 
+Error::Error(Phrase message)
+    : std::runtime_error(message.english())
+    , m_message(std::move(message)) { }
+
 ScenarioError::ScenarioError(std::vector<Fault> faults)
     : Error(sentences(faults))
     , m_faults(std::move(faults)) { }
 
-ScenarioError::ScenarioError(std::string path, std::string sentence)
+ScenarioError::ScenarioError(std::string path, Phrase sentence)
     : ScenarioError(std::vector<Fault>{{std::move(path), std::move(sentence)}}) { }
 
 } // namespace ringside

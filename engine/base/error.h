@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/base/phrase.h"
+
 #include <stdexcept>
 #include <string>
 #include <vector>
@@ -10,7 +12,11 @@ namespace ringside {
 /// A failure of the world outside (file, socket, process): what() is a sentence for people.
 class Error : public std::runtime_error {
 public:
-    using std::runtime_error::runtime_error;
+    explicit Error(Phrase message);
+    const Phrase& message() const { return m_message; }
+
+private:
+    Phrase m_message;
 };
 
 /// A file that could not be read or written; exit code 3.
@@ -22,7 +28,7 @@ public:
 /// One thing that is wrong with a scenario.
 struct Fault {
     std::string path; ///< field, for example "cluster.workers"
-    std::string sentence; ///< what is wrong and what would be right
+    Phrase sentence; ///< what is wrong and what would be right
     friend bool operator==(const Fault&, const Fault&) = default;
 };
 
@@ -30,7 +36,7 @@ struct Fault {
 class ScenarioError : public Error {
 public:
     explicit ScenarioError(std::vector<Fault> faults);
-    ScenarioError(std::string path, std::string sentence);
+    ScenarioError(std::string path, Phrase sentence);
     const std::vector<Fault>& faults() const { return m_faults; }
 
 private:

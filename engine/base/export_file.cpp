@@ -40,15 +40,6 @@ void syncFolder(const std::string& folder) {
     close(descriptor);
 }
 
-/// Renaming a file to `place` would destroy a device or a pipe that is there.
-std::string fileTypeConflict(const std::string& place, const std::string& name) {
-    struct stat there { };
-    if (stat(place.c_str(), &there) == 0 && !S_ISREG(there.st_mode))
-        return name + " could not be written: it is " + (S_ISDIR(there.st_mode) ? "a folder, " : "")
-            + "not a regular file.";
-    return {};
-}
-
 } // namespace
 
 ExportFile::ExportFile(const std::string& path, Links links)
@@ -60,8 +51,11 @@ ExportFile::ExportFile(const std::string& path, Links links)
                                                  : OutputKind::Managed;
     requireSafeOutput(path, kind);
     requireSafeOutput(m_place, kind); // differs if the path leads through a missing folder and ".."
-    if (const std::string conflict = fileTypeConflict(m_place, path); !conflict.empty())
-        throw FileError(conflict);
+    // Renaming a file to m_place would destroy a device or a pipe that is there.
+    if (struct stat there{}; stat(m_place.c_str(), &there) == 0 && !S_ISREG(there.st_mode))
+        throw FileError(S_ISDIR(there.st_mode)
+                ? phrase("%1 could not be written: it is a folder, not a regular file.", {path})
+                : phrase("%1 could not be written: it is not a regular file.", {path}));
     m_pending.reserve(bufferBytes); // no destructor would take the file away if this failed later
     const std::string own = m_place + '.' + std::to_string(getpid()) + '-';
     // A process of this number may have been killed and have left its file behind.
@@ -84,7 +78,7 @@ ExportFile::~ExportFile() {
 }
 
 void ExportFile::fail(int error) const {
-    throw FileError(m_path + " could not be written: " + reasonOf(error) + '.');
+    throw FileError(phrase("%1 could not be written: %2.", {m_path, reasonOf(error)}));
 }
 
 void ExportFile::write(std::string_view text) {
@@ -156,12 +150,16 @@ void writeFile(const std::string& path, std::string_view text, Links links) {
     file.commit();
 }
 
-std::string failureToWrite(const std::string& path, std::string_view text, Links links) {
+Phrase reasonOf(int error) {
+    return error == ENOSPC || error == EDQUOT ? phrase("the disk is full") : std::strerror(error);
+}
+
+Phrase failureToWrite(const std::string& path, std::string_view text, Links links) {
     try {
         writeFile(path, text, links);
         return {};
     } catch (const FileError& error) {
-        return error.what();
+        return error.message();
     }
 }
 

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/base/phrase.h"
+
 #include <cerrno>
 #include <cstring>
 #include <memory>
@@ -57,11 +59,9 @@ void requireWritable(const std::string& path, Links = Links::Follow);
 /// A whole file at once. Throws FileError.
 void writeFile(const std::string& path, std::string_view text, Links = Links::Follow);
 /// The same for a window: what went wrong, in a sentence; empty = the file is there.
-std::string failureToWrite(const std::string& path, std::string_view text, Links = Links::Follow);
+Phrase failureToWrite(const std::string& path, std::string_view text, Links = Links::Follow);
 
-/// Of the errno of a failed write, as the end of a sentence: "the disk is full".
-inline std::string reasonOf(int error) {
-    return error == ENOSPC || error == EDQUOT ? "the disk is full" : std::strerror(error);
-}
+/// Of the errno of a failed write, as the end of a sentence: phrase("the disk is full").
+Phrase reasonOf(int error);
 
 } // namespace ringside

@@ -16,8 +16,8 @@ namespace ringside {
 
 namespace {
 
-[[noreturn]] void refuseToRead(const std::string& path, const std::string& why) {
-    throw FileError(path + " cannot be read: " + why + '.');
+[[noreturn]] void refuseToRead(const std::string& path, const Phrase& why) {
+    throw FileError(phrase("%1 cannot be read: %2.", {path, why}));
 }
 
 /// Closes it whatever happens.
@@ -34,12 +34,12 @@ struct OpenFile {
 };
 
 /// What stands at a place where no text can be read; empty: a regular file does, or nothing.
-std::string kindOf(mode_t mode) {
-    return S_ISDIR(mode) ? "a folder"
-        : S_ISFIFO(mode) ? "a pipe"
-        : S_ISSOCK(mode) ? "a socket"
-        : S_ISREG(mode)  ? ""
-                         : "a device";
+Phrase kindOf(mode_t mode) {
+    return S_ISDIR(mode) ? phrase("a folder")
+        : S_ISFIFO(mode) ? phrase("a pipe")
+        : S_ISSOCK(mode) ? phrase("a socket")
+        : S_ISREG(mode)  ? Phrase()
+                         : phrase("a device");
 }
 
 /// Says what it is before it is opened: a socket cannot be, and some devices do something then.
@@ -48,9 +48,9 @@ bool requireReadable(const std::string& path, bool pipes) {
     struct stat facts { };
     if (stat(path.c_str(), &facts) != 0)
         refuseToRead(path, std::strerror(errno));
-    const std::string kind = kindOf(facts.st_mode);
+    const Phrase kind = kindOf(facts.st_mode);
     if (!kind.empty() && !(pipes && S_ISFIFO(facts.st_mode)))
-        refuseToRead(path, "it is " + kind + ", not a regular file");
+        refuseToRead(path, phrase("it is %1, not a regular file", {kind}));
     return S_ISFIFO(facts.st_mode);
 }
 
@@ -87,12 +87,12 @@ std::string textOf(const std::string& path, std::size_t longest, bool pipes) {
     for (; count > 0; count = readPart(file.descriptor, part)) {
         text.append(part.data(), static_cast<std::size_t>(count));
         if (text.size() > longest)
-            refuseToRead(path, "it is longer than " + std::to_string(longest) + " bytes");
+            refuseToRead(path, phrase("it is longer than %1 bytes", {longest}));
     }
     if (count < 0)
         refuseToRead(path, std::strerror(errno));
     if (pipes && text.empty())
-        refuseToRead(path, "it is empty");
+        refuseToRead(path, phrase("it is empty"));
     return text;
 }
 

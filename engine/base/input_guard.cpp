@@ -38,8 +38,9 @@ bool isSameFile(const std::string& first, const std::string& second) {
     return std::filesystem::equivalent(first, second, ignored);
 }
 
-std::string inputConflict(const std::string& output) {
-    constexpr const char* names[]{"input data", "run file", "input file"};
+Phrase inputConflict(const std::string& output) {
+    constexpr const char* names[]{translatable("overwrite the input data %1"),
+        translatable("overwrite the run file %1"), translatable("overwrite the input file %1")};
     InputRegistry& registry = inputRegistry();
     if (std::error_code ignored; !registry.enabled || !std::filesystem::exists(output, ignored))
         return {};
@@ -48,8 +49,7 @@ std::string inputConflict(const std::string& output) {
         registry.files, [&](const auto& file) { return isSameFile(file.second, output); });
     if (found == registry.files.end())
         return {};
-    return "Writing " + output + " would overwrite the " + names[std::size_t(found->first)] + ' '
-        + found->second + "; choose another name.";
+    return phrase(names[std::size_t(found->first)], {found->second});
 }
 
 bool pathExists(const std::filesystem::path& path) {
@@ -107,15 +107,16 @@ bool isSweepFile(const std::filesystem::path& path) {
 }
 
 /// Completes "Writing FILE would ..."; empty if nothing would be lost.
-std::string reasonToKeep(const std::string& path, OutputKind kind) {
+Phrase reasonToKeep(const std::string& path, OutputKind kind) {
     if (containsRun(path) || (hasRunFileName(path) && pathExists(path)))
-        return "overwrite a run file";
+        return phrase("overwrite a run file");
     if (const std::string run = runFileOfCompanion(path); !run.empty())
-        return "damage the run file " + run;
+        return phrase("damage the run file %1", {run});
     if (kind != OutputKind::RunFile && hasRunFileName(path))
-        return "use the extension .ringside, which is reserved for run files";
+        return phrase("use the extension .ringside, which is reserved for run files");
     if (kind != OutputKind::Managed && isSweepFile(path))
-        return pathExists(path) ? "overwrite a file of a sweep" : "take the name of a sweep's file";
+        return pathExists(path) ? phrase("overwrite a file of a sweep")
+                                : phrase("take the name of a sweep's file");
     return {};
 }
 
@@ -145,20 +146,18 @@ void allowDocumentUpdate(const std::string& path) {
     });
 }
 
-std::string outputConflict(const std::string& output, OutputKind kind) {
-    if (std::string conflict = inputConflict(output); !conflict.empty())
-        return conflict;
+Phrase outputConflict(const std::string& output, OutputKind kind) {
     std::error_code error;
-    const std::string target = std::filesystem::canonical(output, error);
-    for (const std::string& path : {output, target}) {
-        if (const std::string reason = reasonToKeep(path, kind); !reason.empty())
-            return "Writing " + output + " would " + reason + "; choose another name.";
-    }
-    return {};
+    Phrase reason = inputConflict(output);
+    for (const std::string& path : {output, std::filesystem::canonical(output, error).string()})
+        if (reason.empty())
+            reason = reasonToKeep(path, kind);
+    return reason.empty() ? reason
+                          : phrase("Writing %1 would %2; choose another name.", {output, reason});
 }
 
 void requireSafeOutput(const std::string& output, OutputKind kind) {
-    if (const std::string conflict = outputConflict(output, kind); !conflict.empty())
+    if (const Phrase conflict = outputConflict(output, kind); !conflict.empty())
         throw FileError(conflict);
 }
 

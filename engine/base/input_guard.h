@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/base/phrase.h"
+
 #include <cstdint>
 #include <string>
 #include <string_view>
@@ -26,7 +28,7 @@ void allowDocumentUpdate(const std::string& path);
 /// Why `output` must not be written, or empty if it may be. No output replaces a protected input, a
 /// run file or one of its companion files, or a link to any of these. Only a run file may be named
 /// *.ringside, and only a managed file may take the name of one of a sweep's files.
-std::string outputConflict(const std::string& output, OutputKind kind = OutputKind::Export);
+Phrase outputConflict(const std::string& output, OutputKind kind = OutputKind::Export);
 /// Throws that message as FileError. Every ExportFile calls it.
 void requireSafeOutput(const std::string& output, OutputKind kind = OutputKind::Export);
 

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/base/phrase.h"
+
 #include <cstdint>
 #include <functional>
 #include <string>
@@ -22,18 +24,7 @@ struct TextLanguage {
 
     /// The pattern with its values in place of %1 to %9.
     std::string phrase(const char* english, const std::vector<std::string>& values = {}) const {
-        const std::string pattern = translatePattern ? translatePattern(english) : english;
-        std::string filled;
-        for (std::size_t i = 0; i < pattern.size(); ++i) {
-            const auto value = static_cast<std::size_t>(pattern[i + 1] - '1');
-            if (pattern[i] != '%' || value >= values.size()) {
-                filled += pattern[i];
-                continue;
-            }
-            filled += values[value];
-            ++i;
-        }
-        return filled;
+        return filledPattern(translatePattern ? translatePattern(english) : english, values);
     }
     std::string number(const std::string& english) const {
         return translateNumber ? translateNumber(english) : english;

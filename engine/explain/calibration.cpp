@@ -32,8 +32,9 @@ std::vector<Fault> differences(const Scenario& here, const Scenario& there) {
     const auto compare = [&](const char* path, std::string mine, std::string theirs) {
         if (mine != theirs)
             faults.push_back({path,
-                "is " + mine + " in this scenario but " + theirs
-                    + " in the calibration; the two values must match"});
+                phrase(
+                    "is %1 in this scenario but %2 in the calibration; the two values must match",
+                    {mine, theirs})});
     };
     compare("model.layers", widths(here.model.layers), widths(there.model.layers));
     compare("model.activation", std::string(textOf(here.model.activation)),
@@ -58,20 +59,23 @@ Calibration fromRunFile(const std::string& path, const Scenario& scenario) {
     RunReader reader(path, RowsRead::AllButMessages);
     const Scenario& there = reader.scenario();
     if (there.cluster.compute.kind != ComputeKind::Measured)
-        throw FileError(path
-            + " contains no calibration: its compute times were set in the scenario, not "
-              "measured.");
+        throw FileError(phrase(
+            "%1 contains no calibration: its compute times were set in the scenario, not measured.",
+            {path}));
     if (auto faults = differences(scenario, there); !faults.empty())
         throw ScenarioError(std::move(faults));
     const RunRow run = runRowOf(reader);
     if (!(run.calibratedComputeS <= mostSeconds))
-        throw FileError(path + " is damaged: its calibrated compute time is out of range.");
+        throw FileError(
+            phrase("%1 is damaged: its calibrated compute time is out of range.", {path}));
     if (run.calibratedComputeS <= 0)
-        throw FileError(path + " contains no calibration: "
-            + (there.cluster.emulate || run.calibrationSource.empty()
-                    ? "the run ended before the compute time was measured."
-                    : "a run without emulation on one computer measures none. Use ringside-cli "
-                      "calibrate."));
+        throw FileError(there.cluster.emulate || run.calibrationSource.empty()
+                ? phrase("%1 contains no calibration: the run ended before the compute time was "
+                         "measured.",
+                    {path})
+                : phrase("%1 contains no calibration: a run without emulation on one computer "
+                         "measures none. Use ringside-cli calibrate.",
+                    {path}));
     const std::string name = std::filesystem::path(path).filename();
     return {run.calibratedComputeS, run.calibrationSource + " (" + name + ")", {},
         Calibration::Run{run.startedAt, run.kind, there}, {}, measuredMachines(run)};
@@ -86,21 +90,23 @@ Calibration fromHostFile(const std::string& path, const Scenario& scenario) {
         const bool is = field != json.end() && field->is_number();
         const double value = is ? field->get<double>() : -1;
         if (!is || !(value >= least && value <= most))
-            throw FileError(path + " is damaged: \"" + name + "\" "
-                + (field == json.end() ? "is missing" : "is " + field->dump().substr(0, 40))
-                + "; it must be a number from " + significantText(least) + " to "
-                + significantText(most) + '.');
+            throw FileError(phrase("%1 is damaged", {path})
+                + cliOnly(std::string(": \"") + name + "\" "
+                    + (field == json.end() ? "is missing" : "is " + field->dump().substr(0, 40))
+                    + "; it must be a number from " + significantText(least) + " to "
+                    + significantText(most))
+                + '.');
         return value;
     };
     if (!json.is_object() || !json.contains("ringside_calibration") || !json.contains("model"))
-        throw FileError(path + " is neither a run file nor a calibration file.");
+        throw FileError(phrase("%1 is neither a run file nor a calibration file.", {path}));
     Scenario there;
     try {
         there = scenarioFromJson(jsonText(nlohmann::json{{"ringside", 1}, {"model", json["model"]},
             {"training", {{"batch", static_cast<int>(number("batch", 1, 1e6))}}},
             {"data", {{"source", "idx"}, {"path", "."}}}}));
     } catch (const ScenarioError& error) {
-        throw FileError(path + " is damaged: " + error.what());
+        throw FileError(phrase("%1 is damaged: %2", {path, error.message()}));
     }
     if (auto faults = differences(scenario, there); !faults.empty())
         throw ScenarioError(std::move(faults));
@@ -116,7 +122,8 @@ Calibration fromHostFile(const std::string& path, const Scenario& scenario) {
             json.contains("host") ? hostProfileFromJson(json["host"])
                                   : HostProfile{usableCores(), idle.gradient, idle, idle}};
     } catch (const Error& error) {
-        throw FileError(path + " is damaged: in \"host\", " + error.what() + '.');
+        throw FileError(phrase("%1 is damaged", {path})
+            + cliOnly(std::string(": in \"host\", ") + error.what()) + '.');
     }
 }
 

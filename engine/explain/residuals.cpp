@@ -48,13 +48,16 @@ ExplainedRows explainedRowsOf(const std::string& path) {
     result.appliedGradients = times.gradients();
     result.onlyPhase = times.phases().size() == 1 ? times.stepTime(0) : StepTime();
     if (!run)
-        throw FileError(path + " contains no training steps to explain.");
+        throw FileError(phrase("%1 contains no training steps to explain.", {path}));
     if (run->kind == RunKind::Simulated)
-        throw FileError(path
-            + " is a simulated run, so it has no measurements to compare with the prediction. "
-            + (supports(reader.scenario(), Capability::Training)
-                    ? "Record a run with ringside-cli run instead."
-                    : lackOf(reader.scenario(), Capability::Training)));
+        throw FileError(
+            phrase(
+                "%1 is a simulated run, so it has no measurements to compare with the prediction.",
+                {path})
+            + cliOnly(' '
+                + (supports(reader.scenario(), Capability::Training)
+                        ? "Record a run with ringside-cli run instead."
+                        : lackOf(reader.scenario(), Capability::Training))));
     rows.context.run = result.run = *run;
     return rows;
 }
@@ -180,12 +183,12 @@ double computeSecondsFor(const Scenario& scenario, const Scenario& linked, const
         return ComputeTimes(linked, 0).meanSeconds();
     if (calibration.seconds <= 0)
         throw ScenarioError("--calibration",
-            "is required, because the prediction needs an independent measurement of the compute "
-            "time. Create a calibration with ringside-cli calibrate, or run the same model and "
-            "batch size with --set cluster.workers=1");
+            phrase("is required, because the prediction needs an independent measurement of the "
+                   "compute time. Create a calibration with ringside-cli calibrate, or run the "
+                   "same model and batch size with --set cluster.workers=1"));
     if (const std::string refusal = refusalOf(calibration, scenario, run.startedAt);
         !refusal.empty())
-        throw ScenarioError("--calibration", "refused: " + refusal);
+        throw ScenarioError("--calibration", phrase("refused: %1", {refusal}));
     return calibration.seconds;
 }
 
@@ -226,8 +229,8 @@ Residuals residualsOf(const std::string& runPath, const Calibration& given) {
     found.scenario = RunReader(runPath).scenario();
     found.kind = run.kind;
     if (run.disturbance != Disturbance::None)
-        throw Error(
-            "This run was disturbed, so its time says nothing about the model. Measure again.");
+        throw Error(phrase(
+            "This run was disturbed, so its time says nothing about the model. Measure again."));
     if (run.hasShapedLinks())
         found.notes.emplace_back(
             "The run used shaped links. This time includes its start-up, which "
@@ -248,9 +251,9 @@ Residuals residualsOf(const std::string& runPath, const Calibration& given) {
     const auto predicted
         = estimateWithChanges({linked, run.samples, compute}, changes, metrics.epochs);
     if (!predicted)
-        throw FileError(runPath
-            + " has no prediction to compare with, because of a fault during the run, such as a "
-              "frozen or dead node.");
+        throw FileError(phrase("%1 has no prediction to compare with, because of a fault during "
+                               "the run, such as a frozen or dead node.",
+            {runPath}));
     const EpochEstimate& estimate = *predicted;
     found.model = estimate.epoch;
     found.modelSource = estimate.source;

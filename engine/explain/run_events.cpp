@@ -99,7 +99,7 @@ StepTimes stepTimesOfRecord(const std::string& path, std::int64_t mostMessages) 
     }
     StepTimes times = events.stepTimes(complete);
     if (times.steps < 1)
-        throw FileError(path + " contains no step that all workers have finished.");
+        throw FileError(phrase("%1 contains no step that all workers have finished.", {path}));
     return times;
 }
 

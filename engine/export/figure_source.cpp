@@ -54,9 +54,9 @@ std::string figureSource(const std::string& path) {
     if (found.empty())
         found = between(file, "<metadata>", "</metadata>");
     if (!found.starts_with("{"))
-        throw FileError(path
-            + " has no Ringside metadata: it was not exported by Ringside, or another program has "
-              "rewritten it.");
+        throw FileError(phrase("%1 has no Ringside metadata: it was not exported by Ringside, or "
+                               "another program has rewritten it.",
+            {path}));
     return unescaped(found);
 }
 

@@ -84,9 +84,7 @@ ImportNote linkNote(ImportIssue issue, const ClusterSettings& cluster) {
 }
 
 NoteArgument quantityArgument(const std::string& text) {
-    NoteArgument argument(text);
-    argument.isQuantity = true;
-    return argument;
+    return {text, Phrase::Kind::Number};
 }
 
 void setTableLinks(ImportResult& result, const AllreduceTable& table) {

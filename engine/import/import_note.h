@@ -93,17 +93,12 @@ enum class ImportIssue : std::uint8_t {
     Count
 };
 
-/// The English message, with placeholders %1 to %5.
-const char* messagePattern(ImportIssue issue);
-
-struct NoteArgument {
-    NoteArgument(const std::string& name);
+/// A name from an imported file, a count or a quantity.
+struct NoteArgument : Phrase {
+    NoteArgument(const std::string& name, Kind kind = Kind::Plain);
     NoteArgument(std::integral auto count)
-        : text(std::to_string(count)) { }
+        : Phrase(count) { }
     NoteArgument(double value, Unit unit);
-
-    std::string text;
-    bool isQuantity = false; ///< the GUI localizes its decimal point
 };
 
 /// A translatable message about an import.
@@ -114,16 +109,15 @@ struct ImportNote {
 
     bool isWarning() const { return issue >= ImportIssue::PoorReplay; }
     bool isAssumption() const { return issue >= ImportIssue::FittedLinks && !isWarning(); }
-    /// Fills in `pattern`, which may be a translation.
-    std::string text(std::string_view pattern) const;
-    std::string text() const { return text(messagePattern(issue)); }
+    Phrase message() const;
+    std::string text() const { return message(); }
 };
 using ImportNotes = std::vector<ImportNote>;
 
 class ImportError : public FileError {
 public:
     explicit ImportError(ImportIssue issue, std::vector<NoteArgument> arguments = {})
-        : FileError(ImportNote{issue, arguments}.text())
+        : FileError(ImportNote{issue, arguments}.message())
         , m_note{issue, std::move(arguments)} { }
     const ImportNote& note() const { return m_note; }
     /// Whether the right worker count would resolve it.
@@ -141,7 +135,7 @@ std::string shortList(const Items& items) {
     for (const auto& item : items) {
         if (++count > 12)
             return text + ", ...";
-        text += (count > 1 ? ", " : "") + NoteArgument(item).text;
+        text += (count > 1 ? ", " : "") + NoteArgument(item).english();
     }
     return text;
 }

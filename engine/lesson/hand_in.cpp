@@ -108,16 +108,17 @@ HandIn readHandIn(std::string_view text, std::vector<std::string>* remarks) {
     try {
         json = parseUserJson(text, &repeated);
     } catch (const Error&) {
-        throw Error("Not a valid hand-in: the file is damaged, or it has a different format.");
+        throw Error(
+            phrase("Not a valid hand-in: the file is damaged, or it has a different format."));
     }
     const auto format = json.is_object() ? json.find(formatKey) : json.end();
     if (format != json.end() && textIn(json, formatKey) == std::to_string(handInFormat))
         *format = handInFormat;
     if (format == json.end() || !format->is_number())
-        throw Error("Not a hand-in: expected an .answers file saved by Ringside.");
+        throw Error(phrase("Not a hand-in: expected an .answers file saved by Ringside."));
     if (*format != handInFormat)
-        throw Error("This hand-in has format version " + format->dump()
-            + "; the supported version is " + std::to_string(handInFormat) + '.');
+        throw Error(phrase("This hand-in has format version %1; the supported version is %2.",
+            {format->dump(), handInFormat}));
     HandIn handIn{textIn(json, "student"), textIn(json, "name"), textIn(json, "version"), {}};
     for (const nlohmann::json& entry : json.value("answers", nlohmann::json::array()))
         if (entry.is_object())

@@ -90,7 +90,7 @@ std::vector<Lesson> readLessonsIn(const std::string& folder) {
         if (isLessonName(entry.path()) && !originalOf(entry.path()))
             files.push_back(entry.path().string());
     if (error)
-        throw FileError(folder + " cannot be read: " + error.message() + '.');
+        throw FileError(phrase("%1 cannot be read: %2.", {folder, error.message()}));
     std::ranges::sort(files);
     std::vector<Lesson> lessons;
     for (const std::string& file : files)

@@ -46,7 +46,7 @@ bool tryMove(const fs::path& from, const fs::path& to) {
         fs::remove(from, error);
     }
     if (error)
-        throw FileError(from.string() + " could not be moved: " + error.message() + ".");
+        throw FileError(phrase("%1 could not be moved: %2.", {from.string(), error.message()}));
     return true;
 }
 
@@ -59,13 +59,13 @@ void copyFile(const std::string& from, const std::string& to) {
     while (source.read(piece.data(), pieceBytes) || source.gcount() > 0)
         copy.write({piece.data(), static_cast<std::size_t>(source.gcount())});
     if (!source.eof())
-        throw FileError(from + " could not be read.");
+        throw FileError(phrase("%1 could not be read.", {from}));
     copy.commit();
 }
 
 void requireNoWriter(const std::string& path) {
     if (isOpenElsewhere(path))
-        throw FileError(path + " is still being written; stop that run first.");
+        throw FileError(phrase("%1 is still being written; stop that run first.", {path}));
 }
 
 } // namespace
@@ -82,10 +82,11 @@ std::string moveRun(const std::string& path, const std::string& folder) {
     requireNoWriter(path);
     std::error_code error;
     if (!fs::exists(path, error))
-        throw FileError(path + " does not exist any more.");
+        throw FileError(phrase("%1 does not exist any more.", {path}));
     fs::create_directories(folder, error);
     if (error)
-        throw FileError("The folder " + folder + " could not be created: " + error.message() + ".");
+        throw FileError(
+            phrase("The folder %1 could not be created: %2.", {folder, error.message()}));
     if (localLogIndex(path))
         mergeLog(path); // the claim on its log is tied to this path
     const fs::path from(path);
@@ -108,7 +109,8 @@ void copyRun(const std::string& from, const std::string& to) {
         const RunFileCopy copy(from);
         mergeLog(copy.path());
         if (fs::exists(copy.path() + "-wal"))
-            throw FileError(from + " could not be merged with its -wal file; copy both files.");
+            throw FileError(
+                phrase("%1 could not be merged with its -wal file; copy both files.", {from}));
         copyFile(copy.path(), to);
     } else {
         copyFile(from, to);
@@ -132,7 +134,7 @@ int emptyTrash(const std::string& runsFolder) {
         std::error_code failed;
         fs::remove(item.path(), failed);
         if (failed)
-            throw FileError(path + " could not be deleted: " + failed.message() + ".");
+            throw FileError(phrase("%1 could not be deleted: %2.", {path, failed.message()}));
         count += run ? 1 : 0;
     }
     return count;

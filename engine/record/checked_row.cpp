@@ -17,8 +17,8 @@ CheckedRow::CheckedRow(const Statement& statement, const std::string& path, std:
     , m_number(sqlite3_column_int64(statement.handle(), 0)) { }
 
 void CheckedRow::fail(std::string_view what, const std::string& problem) const {
-    throw FileError(m_path + " is damaged: in table " + std::string(m_table) + ", row "
-        + std::to_string(m_number) + ", " + std::string(what) + ' ' + problem + '.');
+    throw FileError(phrase("%1 is damaged: in table %2, row %3", {m_path, m_table, m_number})
+        + cliOnly(", " + std::string(what) + ' ' + problem) + '.');
 }
 
 int CheckedRow::nextOfType(std::string_view what, int type, std::string_view typeName) {

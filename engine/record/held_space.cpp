@@ -27,7 +27,7 @@ HeldSpace::HeldSpace(const std::string& path, std::size_t bytes)
     if (error != 0)
         giveUp();
     if (error == ENOSPC || error == EDQUOT)
-        throw FileError("The run file " + path + " could not be created: the disk is full.");
+        throw FileError(phrase("The run file %1 could not be created: the disk is full.", {path}));
 }
 
 HeldSpace::~HeldSpace() {

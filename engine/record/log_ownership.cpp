@@ -126,9 +126,10 @@ void claimLog(const std::string& path) {
         std::filesystem::remove_all(folder, ignored);
         releaseLogClaim(path);
     }
-    throw FileError(path
-        + " is on a network file system, which needs temporary files in the same folder and in "
-          "/tmp. They could not be created; check the free space and your quota.");
+    throw FileError(
+        phrase("%1 is on a network file system, which needs temporary files in the same folder and "
+               "in /tmp. They could not be created; check the free space and your quota.",
+            {path}));
 }
 
 void renewLogClaim(const std::string& path) noexcept {

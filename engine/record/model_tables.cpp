@@ -75,7 +75,7 @@ std::vector<float> readStoredWeights(const std::string& runFile, std::int64_t pa
         throw readFailure(runFile, error);
     }
     if (!weights.empty() && std::ssize(weights) != parameters)
-        throw FileError(runFile + " is damaged: its weights do not fit model.layers.");
+        throw FileError(phrase("%1 is damaged: its weights do not fit model.layers.", {runFile}));
     return weights;
 }
 

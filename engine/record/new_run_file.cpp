@@ -98,7 +98,8 @@ bool reserveRunFile(const std::string& path) {
     if (file < 0 && errno == EEXIST)
         return false;
     if (file < 0)
-        throw FileError("The run file " + path + " could not be created: " + reasonOf(errno) + ".");
+        throw FileError(
+            phrase("The run file %1 could not be created: %2.", {path, reasonOf(errno)}));
     close(file);
     return true;
 }
@@ -108,8 +109,9 @@ namespace {
     const std::string taken = isThere(path) ? path : logBeside(path);
     std::error_code unknown;
     const bool isFolder = std::filesystem::is_directory(taken, unknown);
-    throw FileError(taken + (isFolder ? " is a folder" : " exists already")
-        + "; choose another name for the run file.");
+    throw FileError(isFolder
+            ? phrase("%1 is a folder; choose another name for the run file.", {taken})
+            : phrase("%1 exists already; choose another name for the run file.", {taken}));
 }
 } // namespace
 
@@ -135,14 +137,14 @@ void renameRunFile(const std::string& from, const std::string& to) {
     try {
         Database(from, SQLITE_OPEN_READWRITE).execute("PRAGMA journal_mode = DELETE");
     } catch (const DatabaseError& error) {
-        throw FileError("The run file " + from
-            + " has data in a second file (its write-ahead log), so keep " + from
-            + "-wal beside it. The two files could not be merged: " + reasonOf(error) + ".");
+        throw FileError(phrase("The run file %1 has data in a second file (its write-ahead log), "
+                               "so keep %1-wal beside it. The two files could not be merged: %2.",
+            {from, reasonOf(error)}));
     }
     std::error_code error;
     std::filesystem::rename(from, to, error);
     if (error)
-        throw FileError(from + " could not be moved to " + to + ": " + error.message() + ".");
+        throw FileError(phrase("%1 could not be moved to %2: %3.", {from, to, error.message()}));
 }
 
 std::unique_ptr<Database> newRunFile(
@@ -162,7 +164,8 @@ std::unique_ptr<Database> newRunFile(
         throw;
     } catch (const DatabaseError& error) {
         removeRunFile(path);
-        throw FileError("The run file " + path + " could not be created: " + reasonOf(error) + ".");
+        throw FileError(
+            phrase("The run file %1 could not be created: %2.", {path, reasonOf(error)}));
     }
 }
 

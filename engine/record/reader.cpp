@@ -20,21 +20,22 @@ namespace {
 Scenario readScenario(const Database& database, const std::string& path) {
     Statement statement(database, "SELECT seq, json FROM scenario ORDER BY seq LIMIT 1");
     if (!statement.next())
-        throw FileError(path + " contains no scenario: recording stopped before the run started.");
+        throw FileError(
+            phrase("%1 contains no scenario: recording stopped before the run started.", {path}));
     const std::string json = CheckedRow(statement, path, "scenario").text("json", longestScenario);
     try {
         Scenario scenario = scenarioOfRecord(json);
         locateRecordedData(scenario.data, path);
         return scenario;
     } catch (const ScenarioError& error) {
-        throw FileError(path + " contains an invalid scenario: " + error.what());
+        throw FileError(phrase("%1 contains an invalid scenario: %2", {path, error.message()}));
     }
 }
 
 HostRow readHost(const Database& database, const std::string& path) {
     const std::vector<HostRow> hosts = rowsOf<HostRow>(database, path, {}, "", 1);
     if (hosts.empty())
-        throw FileError(path + " is damaged: the 'host' table is empty.");
+        throw FileError(phrase("%1 is damaged: the 'host' table is empty.", {path}));
     return hosts.front();
 }
 

@@ -46,22 +46,22 @@ std::uint32_t bigEndian(
 Header headerOf(const std::string& path) {
     std::error_code error;
     if (!fs::exists(path, error))
-        throw FileError(path + " does not exist.");
+        throw FileError(phrase("%1 does not exist.", {path}));
     if (!fs::is_regular_file(path, error))
-        throw FileError(path + " is not a file.");
+        throw FileError(phrase("%1 is not a file.", {path}));
     Header header;
     header.fileBytes = fs::file_size(path, error);
     if (header.fileBytes == 0)
-        throw FileError(path + " is empty.");
+        throw FileError(phrase("%1 is empty.", {path}));
     std::array<char, 100> bytes{};
     std::ifstream file(path, std::ios::binary);
     if (!file)
-        throw FileError(path + " is not readable: " + std::strerror(errno) + ".");
+        throw FileError(phrase("%1 is not readable: %2.", {path, std::strerror(errno)}));
     file.read(bytes.data(), bytes.size());
     if (std::string_view(bytes.data(), magic.size()) != magic)
-        throw FileError(path + " is not a run file.");
+        throw FileError(phrase("%1 is not a run file.", {path}));
     if (file.gcount() < static_cast<std::streamsize>(bytes.size()))
-        throw FileError(path + " is truncated: it ends inside its header.");
+        throw FileError(phrase("%1 is truncated: it ends inside its header.", {path}));
     const std::uint64_t pageSize = bigEndian(bytes, 16, 2);
     header.claimedBytes = (pageSize == 1 ? 65536 : pageSize) * bigEndian(bytes, 28, 4);
     header.wal = bytes[18] == 2 || bytes[19] == 2;
@@ -88,27 +88,27 @@ FileError readFailure(const std::string& path, const DatabaseError& error) {
     switch (error.code()) {
     case SQLITE_BUSY:
     case SQLITE_LOCKED:
-        return FileError(path + " is locked by another program; try again in a moment.");
+        return FileError(phrase("%1 is locked by another program; try again in a moment.", {path}));
     case SQLITE_NOTADB:
-        return FileError(path + " is not a run file.");
+        return FileError(phrase("%1 is not a run file.", {path}));
     case SQLITE_INTERRUPT:
-        return FileError(path + " is damaged: a database query did not finish.");
+        return FileError(phrase("%1 is damaged: a database query did not finish.", {path}));
     case SQLITE_NOMEM:
     case SQLITE_TOOBIG:
-        return FileError(path + " is damaged: a value exceeds the size limit.");
+        return FileError(phrase("%1 is damaged: a value exceeds the size limit.", {path}));
     case SQLITE_AUTH:
-        return FileError(path
-            + " was not opened, because its SQLite journal file is unsafe: recovering from the "
-              "journal would delete another file.");
+        return FileError(phrase("%1 was not opened, because its SQLite journal file is unsafe: "
+                                "recovering from the journal would delete another file.",
+            {path}));
     case SQLITE_CANTOPEN:
     case SQLITE_PERM:
     case SQLITE_READONLY:
-        return FileError(path + " could not be opened: " + error.what() + ".");
+        return FileError(phrase("%1 could not be opened: %2.", {path, error.what()}));
     default:
-        return FileError(path
-            + (isWithoutWal(path) ? " was copied during the run without its -wal file: "
-                                  : " is damaged: ")
-            + error.what() + ".");
+        return FileError((isWithoutWal(path) ? phrase(
+                              "%1 was copied during the run without its -wal file", {path})
+                                             : phrase("%1 is damaged", {path}))
+            + cliOnly(std::string(": ") + error.what()) + '.');
     }
 }
 
@@ -129,8 +129,8 @@ RunFile::RunFile(const std::string& path)
     const Header header = headerOf(path);
     const bool alone = !exists(path + "-wal") && !exists(path + "-journal");
     if (alone && header.fileBytes < header.claimedBytes)
-        throw FileError(path + " is truncated: " + std::to_string(header.fileBytes) + " of "
-            + std::to_string(header.claimedBytes) + " bytes are present.");
+        throw FileError(phrase("%1 is truncated: %2 of %3 bytes are present.",
+            {path, header.fileBytes, header.claimedBytes}));
     try {
         open();
     } catch (const DatabaseError& error) {
@@ -200,15 +200,14 @@ void RunFile::guard() {
 
 void RunFile::checkIdentity() {
     if (pragma(*m_database, "application_id") != runFileApplicationId)
-        throw FileError(m_path + " is a database of another program, not a run file.");
+        throw FileError(phrase("%1 is a database of another program, not a run file.", {m_path}));
     const std::int64_t version = pragma(*m_database, "user_version");
     if (version > runFileVersion)
-        throw FileError(m_path + " was written by a newer Ringside (its file version is "
-            + std::to_string(version) + ", but this Ringside reads only up to version "
-            + std::to_string(runFileVersion) + ").");
+        throw FileError(phrase("%1 was written by a newer Ringside (its file version is %2, but "
+                               "this Ringside reads only up to version %3).",
+            {m_path, version, runFileVersion}));
     if (version < 1)
-        throw FileError(
-            m_path + " is damaged: its file version is " + std::to_string(version) + ".");
+        throw FileError(phrase("%1 is damaged: its file version is %2.", {m_path, version}));
 }
 
 } // namespace ringside

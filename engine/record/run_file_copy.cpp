@@ -33,8 +33,8 @@ std::string logVersionOf(const std::string& path) {
         : std::to_string(modified.time_since_epoch().count()) + ' ' + std::to_string(bytes);
 }
 
-[[noreturn]] void failCopy(const std::string& path, const std::string& reason) {
-    throw FileError(path + " can be read only from a temporary copy, but " + reason + ".");
+[[noreturn]] void failCopy(const std::string& path, const Phrase& reason) {
+    throw FileError(phrase("%1 can be read only from a temporary copy, but %2.", {path, reason}));
 }
 
 } // namespace
@@ -44,12 +44,13 @@ RunFileCopy::RunFileCopy(const std::string& source) {
     constexpr int maxAttempts = 5;
     if (!m_folder.isValid())
         failCopy(source,
-            "no temporary folder could be created: " + m_folder.errorString().toStdString());
+            phrase("no temporary folder could be created: %1",
+                {m_folder.errorString().toStdString()}));
     m_cleanup.emplace(m_folder.path().toStdString());
     std::error_code error;
     m_source = std::filesystem::canonical(source, error);
     if (error)
-        failCopy(source, "copying failed: " + error.message());
+        failCopy(source, phrase("copying failed: %1", {error.message()}));
     m_path = m_folder.filePath(QStringLiteral("run")).toStdString();
     const auto begin = Clock::now();
     // Until the log restarts, it holds every page that a checkpoint changes during the copy.
@@ -61,7 +62,8 @@ RunFileCopy::RunFileCopy(const std::string& source) {
             break;
         if (attempt == maxAttempts)
             failCopy(source,
-                "it changes too fast; open it on the machine that writes it, or after the run");
+                phrase("it changes too fast; open it on the machine that writes it, or after the "
+                       "run"));
     }
     m_nextRefresh
         = begin + std::max<Clock::duration>(std::chrono::seconds(1), 10 * (Clock::now() - begin));
@@ -79,7 +81,7 @@ void RunFileCopy::copyFiles() const {
         std::filesystem::remove(m_path + suffix, error);
         std::filesystem::copy_file(m_source + suffix, m_path + suffix, error);
         if (error && error != std::errc::no_such_file_or_directory)
-            failCopy(m_source, "copying failed: " + error.message());
+            failCopy(m_source, phrase("copying failed: %1", {error.message()}));
         std::filesystem::permissions(
             m_path + suffix, perms::owner_read | perms::owner_write, error);
     }

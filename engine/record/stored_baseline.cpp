@@ -55,7 +55,8 @@ void writeBaseline(const std::string& runFile, const std::optional<StoredBaselin
                     baseline->isReduced, baseline->choices);
         database.execute("COMMIT");
     } catch (const DatabaseError& error) { // closing the connection has rolled back
-        throw FileError("The baseline was not saved in " + runFile + ": " + reasonOf(error) + '.');
+        throw FileError(
+            phrase("The baseline was not saved in %1: %2.", {runFile, reasonOf(error)}));
     }
 }
 

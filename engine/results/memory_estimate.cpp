@@ -95,12 +95,15 @@ void requireMemory(const Scenario& scenario, std::int64_t samples, Execution exe
         return;
     const bool perProcess = total <= limits.total;
     const MemoryNeed largest = std::ranges::max(needs, {}, &MemoryNeed::bytes);
+    const std::string needed = byteText(perProcess ? total / processes : total),
+                      limit = byteText(perProcess ? limits.perProcess : limits.total);
     throw ScenarioError(largest.field,
-        "this run needs at least " + byteText(perProcess ? total / processes : total) + " of memory"
+        Phrase("this run needs at least " + needed + " of memory"
             + (perProcess && processes > 1 ? " per process" : "") + ", mostly for "
-            + largest.purpose + ", but only "
-            + byteText(perProcess ? limits.perProcess : limits.total)
-            + (perProcess ? " is allowed by ulimit" : " is available") + "; use a smaller value");
+            + largest.purpose + ", but only " + limit
+            + (perProcess ? " is allowed by ulimit" : " is available") + "; use a smaller value")
+            .inGui(phrase("the run needs %1 of memory, but only %2 is available",
+                {{needed, Phrase::Kind::Number}, {limit, Phrase::Kind::Number}})));
 }
 
 } // namespace ringside

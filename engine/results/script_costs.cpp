@@ -211,7 +211,7 @@ std::optional<ScriptCost> largestScriptCost(
 
 double scriptStepSeconds(const Scenario& scenario, const std::function<bool()>& keepGoing) {
     if (scriptOf(scenario)->failure)
-        throw ScenarioError("", "The script has failed, so it has no step time to improve");
+        throw ScenarioError("", phrase("The script has failed, so it has no step time to improve"));
     RunRow run;
     run.samples = knownSampleCount(scenario).value_or(0);
     Counterfactuals replays(keepGoing);
@@ -219,7 +219,7 @@ double scriptStepSeconds(const Scenario& scenario, const std::function<bool()>& 
         return replay->steadyStepSeconds();
     if (keepGoing && !keepGoing())
         throw RunStopped();
-    throw ScenarioError("", "The script cannot be replayed on this cluster");
+    throw ScenarioError("", phrase("The script cannot be replayed on this cluster"));
 }
 
 std::string lateBarrierText(const Scenario& scenario) {

@@ -25,11 +25,11 @@ Step stepsTrained(const EvaluationRow& row, const RunRow& run) {
 
 void requireMeasured(const TrainingTarget& target, const Scenario& scenario) {
     if (target.kind == TrainingTarget::Kind::TestAccuracy && isRegression(scenario))
-        throw ScenarioError("target.test_accuracy", "does not apply to a regression");
+        throw ScenarioError("target.test_accuracy", phrase("does not apply to a regression"));
     if (target.kind == TrainingTarget::Kind::SquaredGradientNorm && !measuresDrift(scenario))
         throw ScenarioError("target.squared_gradient_norm",
-            "is measured only for eager-SGD with plain SGD, divisor=workers and one step per "
-            "round; a full quorum gives synchronous SGD");
+            phrase("is measured only for eager-SGD with plain SGD, divisor=workers and one step "
+                   "per round; a full quorum gives synchronous SGD"));
 }
 
 std::optional<TargetReached> whenReached(const RunResult& result, const TrainingTarget& target) {

@@ -35,8 +35,8 @@ struct Names {
     void require(FaultList& faults, const std::string& path, const std::string& name) const {
         if (rank(name) == noRank)
             faults.add(path,
-                shortText(name) + " is not a node of this scenario; the nodes are " + all.front()
-                    + " to " + all.back());
+                phrase("%1 is not a node of this scenario; the nodes are %2 to %3",
+                    {shortText(name), all.front(), all.back()}));
     }
 };
 
@@ -51,9 +51,10 @@ void comparePeer(FaultList& faults, const Scenario& scenario, const Names& names
     const bool there = std::ranges::find(links, Link{node, peer}) != links.end();
     const bool back = std::ranges::find(links, Link{peer, node}) != links.end();
     if (fault.action == FaultAction::Drop && !there)
-        faults.add(path + ".peer", fault.node + " sends nothing to " + fault.peer);
+        faults.add(path + ".peer", phrase("%1 sends nothing to %2", {fault.node, fault.peer}));
     else if (!there && !back)
-        faults.add(path + ".peer", "there is no link between " + fault.node + " and " + fault.peer);
+        faults.add(
+            path + ".peer", phrase("there is no link between %1 and %2", {fault.node, fault.peer}));
 }
 
 /// A process that starts anew gets the weights of those that live: somebody must go on meanwhile.
@@ -62,20 +63,26 @@ void compareRestart(FaultList& faults, const Scenario& scenario, const Names& na
     const ArchitectureSettings& a = scenario.architecture;
     if (names.rank(fault.node) >= scenario.cluster.workers)
         faults.add(path + ".node",
-            "must be a worker: the run cannot continue without a server's shard of the weights");
+            phrase("must be a worker: the run cannot continue without a server's shard of the "
+                   "weights"));
     if (!outlivesWorkers(a.kind))
         faults.add(path + ".action",
-            "the action \"restart\" is not available with " + std::string(textOf(a.kind))
-                + ": a synchronous run ends when a worker dies. Use \"ringside-cli fork\" to "
-                  "continue from an earlier step");
+            unsupportedBy(a.kind,
+                "the action \"restart\" is not available with " + std::string(textOf(a.kind))
+                    + ": a synchronous run ends when a worker dies. Use \"ringside-cli fork\" to "
+                      "continue from an earlier step"));
     else if (a.onDeath == OnDeath::Stop)
         faults.add(path + ".action",
-            "restarting a worker needs architecture.on_death set to \"continue\"; otherwise the "
-            "run ends when the worker dies");
+            conflict("architecture.on_death",
+                "restarting a worker needs architecture.on_death set to \"continue\"; otherwise "
+                "the "
+                "run ends when the worker dies"));
     if (isEager(a.kind) && a.activationS)
         faults.add(path + ".action",
-            "a worker cannot be restarted while architecture.activation_s is set; set that field "
-            "to null");
+            conflict("architecture.activation_s",
+                "a worker cannot be restarted while architecture.activation_s is set; set that "
+                "field "
+                "to null"));
 }
 
 void compareFault(
@@ -87,17 +94,21 @@ void compareFault(
         comparePeer(faults, scenario, names, fault, path);
     const bool ofWorker = fault.action == FaultAction::Slow || fault.action == FaultAction::Nan;
     if (ofWorker && names.rank(fault.node) >= scenario.cluster.workers)
-        faults.add(path + ".node", "must be a worker: a server computes no gradient");
+        faults.add(path + ".node", phrase("must be a worker: a server computes no gradient"));
     if (fault.action == FaultAction::Slow && !scenario.cluster.emulate)
         faults.add(path + ".action",
-            "a worker can be slowed down only in an emulated run; set cluster.emulate to true");
+            needsSetting("cluster.emulate",
+                "a worker can be slowed down only in an emulated run; set cluster.emulate to "
+                "true"));
     if (fault.action == FaultAction::Restart)
         compareRestart(faults, scenario, names, fault, path);
     const bool ends = fault.action == FaultAction::Resume || fault.action == FaultAction::Heal;
     if (ends && fault.step)
         faults.add(path + ".at",
-            "must be a time (cluster_s), not a step: a frozen or disconnected worker may never "
-            "reach another step");
+            Phrase(
+                "must be a time (cluster_s), not a step: a frozen or disconnected worker may never "
+                "reach another step")
+                .inGui(phrase("the end of a fault needs a time, not a step")));
 }
 
 } // namespace
@@ -107,12 +118,13 @@ std::vector<Fault> faultContradictions(const Scenario& scenario) {
     const Names names(scenario);
     for (std::size_t i = 0; i < scenario.faults.size(); ++i)
         compareFault(faults, scenario, names, i);
-    if (!scenario.cluster.emulate && scenario.cluster.jitterS != 0)
-        faults.add("cluster.jitter_s",
-            "jitter and packet loss apply only to emulated links; set cluster.emulate to true");
-    if (!scenario.cluster.emulate && scenario.cluster.loss != 0)
-        faults.add("cluster.loss",
-            "jitter and packet loss apply only to emulated links; set cluster.emulate to true");
+    for (const auto& [path, value] : {std::pair{"cluster.jitter_s", scenario.cluster.jitterS},
+             {"cluster.loss", scenario.cluster.loss}})
+        if (!scenario.cluster.emulate && value != 0)
+            faults.add(path,
+                needsSetting("cluster.emulate",
+                    "jitter and packet loss apply only to emulated links; set cluster.emulate to "
+                    "true"));
     return faults.take();
 }
 
@@ -136,8 +148,10 @@ std::vector<Fault> changeContradictions(const Scenario& scenario) {
     now.changes.clear();
     if (!scenario.changes.empty() && !scenario.cluster.emulate)
         faults.add("changes",
-            "settings can change during a run only in an emulated cluster; set cluster.emulate to "
-            "true");
+            needsSetting("cluster.emulate",
+                "settings can change during a run only in an emulated cluster; set cluster.emulate "
+                "to "
+                "true"));
     for (const std::size_t index : orderOfChanges(scenario)) {
         const PlannedChange& change = scenario.changes[index];
         const std::string path = indexed("changes", index) + ".value";
@@ -148,7 +162,8 @@ std::vector<Fault> changeContradictions(const Scenario& scenario) {
                 if (fault.path.starts_with(change.path))
                     faults.add(path + fault.path.substr(change.path.size()), fault.sentence);
                 else
-                    faults.add(path, fault.path + ' ' + fault.sentence);
+                    faults.add(
+                        path, identifier(fault.path) + Phrase(' ').inGui(": ") + fault.sentence);
         }
     }
     return faults.take();

@@ -10,7 +10,7 @@
 #include "engine/setup/layout_table.h"
 #include "engine/setup/setting_text.h"
 #include "engine/setup/setup_summary.h"
-#include "engine/words/fault_text.h"
+#include "engine/words/error_text.h"
 #include "engine/words/number_text.h"
 
 #include <QCoreApplication>
@@ -109,7 +109,7 @@ QStringList adjustmentNotes(const AdjustedSetup& adjusted, bool brief) {
                 notes << note;
     };
     if (!adjusted.isValid)
-        notes << faultText(validate(scenario).front());
+        notes << errorText(validate(scenario).front());
     if (adjusted.requestedKind != scenario.architecture.kind)
         notes << (supports(scenario, Capability::GpuCosts)
                 ? AdjustmentText::tr("A transformer needs ring allreduce, sharding, pipeline or "

@@ -9,6 +9,7 @@
 #include "engine/scenario/worker_limit.h"
 #include "engine/scenario/workload.h"
 #include "engine/setup/editor_words.h"
+#include "engine/words/number_text.h"
 
 #include <QCoreApplication>
 
@@ -74,8 +75,9 @@ ArchitectureOption rackOption(const Scenario& scenario) {
     counts.insert(scenario.cluster.racks);
     ArchitectureOption option{"cluster.racks", {}};
     for (const int count : counts)
-        option.choices.push_back({OptionText::tr("%n rack(s)", nullptr, count),
-            [count](Scenario& changed) { changed.cluster.racks = count; }});
+        option.choices.push_back(
+            {pluralText(count, OptionText::tr("%n rack"), OptionText::tr("%n racks")),
+                [count](Scenario& changed) { changed.cluster.racks = count; }});
     return option;
 }
 
@@ -104,8 +106,10 @@ std::vector<ArchitectureOption> splitOptions(const Scenario& scenario) {
     else
         options = {{"architecture.data_parallel",
             countChoices(scenario, &ArchitectureSettings::dataParallel,
-                groupCounts(scenario.cluster.workers),
-                [](int count) { return OptionText::tr("%n replica(s)", nullptr, count); })}};
+                groupCounts(scenario.cluster.workers), [](int count) {
+                    return pluralText(
+                        count, OptionText::tr("%n replica"), OptionText::tr("%n replicas"));
+                })}};
     if (supports(scenario, Capability::GpuCosts))
         std::erase_if(options.front().choices, [&scenario](const Choice& choice) {
             Scenario changed = scenario;
@@ -123,16 +127,22 @@ std::vector<ArchitectureOption> mainOptions(const Scenario& scenario) {
         return {};
     if (hasServers(kind))
         return {{"architecture.servers",
-            countChoices(scenario, &ArchitectureSettings::servers, serverCounts(scenario),
-                [](int count) { return OptionText::tr("%n server(s)", nullptr, count); })}};
+            countChoices(
+                scenario, &ArchitectureSettings::servers, serverCounts(scenario), [](int count) {
+                    return pluralText(
+                        count, OptionText::tr("%n server"), OptionText::tr("%n servers"));
+                })}};
     if (shardsState(kind))
         return {{"architecture.zero_stage",
             countChoices(scenario, &ArchitectureSettings::zeroStage, {1, 2, 3},
                 [](int stage) { return OptionText::tr("ZeRO stage %1").arg(stage); })}};
     if (hasLocalSteps(kind))
         return {{"architecture.period",
-            countChoices(scenario, &ArchitectureSettings::period, {1, 2, 4, 8, 16, 32},
-                [](int steps) { return OptionText::tr("period of %n step(s)", nullptr, steps); })}};
+            countChoices(
+                scenario, &ArchitectureSettings::period, {1, 2, 4, 8, 16, 32}, [](int steps) {
+                    return pluralText(steps, OptionText::tr("period of %n step"),
+                        OptionText::tr("period of %n steps"));
+                })}};
     if (isEager(kind))
         return {eagerOption(scenario)};
     if (familyOf(kind) == Family::Gossip) {
@@ -217,8 +227,10 @@ std::vector<Choice> microbatchChoices(const Scenario& scenario) {
     for (int& count = changed.architecture.microbatches = 1; count <= maxListed; ++count)
         if (hasValidSplit(changed))
             counts.insert(count);
-    return countChoices(scenario, &ArchitectureSettings::microbatches, counts,
-        [](int count) { return OptionText::tr("%n micro-batch(es)", nullptr, count); });
+    return countChoices(scenario, &ArchitectureSettings::microbatches, counts, [](int count) {
+        return pluralText(
+            count, OptionText::tr("%n micro-batch"), OptionText::tr("%n micro-batches"));
+    });
 }
 
 } // namespace ringside

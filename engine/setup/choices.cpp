@@ -455,8 +455,9 @@ QString stragglerText(const Scenario& given) {
         return QCoreApplication::translate("Choices", "random slowdowns by a factor of %L1")
             .arg(straggler.factor);
     if (straggler.kind == StragglerKind::Random)
-        return QCoreApplication::translate(
-            "Choices", "%n random worker(s) delayed by %1", nullptr, straggler.count)
+        return pluralText(straggler.count,
+            QCoreApplication::translate("Choices", "%n random worker delayed by %1"),
+            QCoreApplication::translate("Choices", "%n random workers delayed by %1"))
             .arg(durationText(straggler.delayS));
     if (straggler.kind != StragglerKind::Fixed || (straggler.delayS > 0 && straggler.factor != 1))
         return QCoreApplication::translate("Choices", "custom stragglers");

@@ -8,7 +8,7 @@
 #include "engine/setup/choices.h"
 #include "engine/setup/editor_words.h"
 #include "engine/setup/scenario_field.h"
-#include "engine/words/fault_text.h"
+#include "engine/words/error_text.h"
 
 #include <QCoreApplication>
 
@@ -127,10 +127,8 @@ TextField listEditor(const Setting& setting) {
                                 : setting.mayBeMissing ? "null"
                                                        : "[]")});
             } catch (const ScenarioError& error) {
-                const Fault& fault = error.faults().front();
-                return hasGuiText(fault)
-                    ? faultText(fault)
-                    : QCoreApplication::translate("ScenarioField", "Enter a value such as %1.")
+                return errorText(error.faults().front()) + u' '
+                    + QCoreApplication::translate("ScenarioField", "Enter a value such as %1.")
                           .arg(QString::fromUtf8(exampleOf(setting.path)));
             }
             return QString();

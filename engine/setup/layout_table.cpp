@@ -8,7 +8,7 @@
 #include "engine/scenario/workload.h"
 #include "engine/setup/choices.h"
 #include "engine/words/catalog_words.h"
-#include "engine/words/fault_text.h"
+#include "engine/words/error_text.h"
 #include "engine/words/number_text.h"
 #include "engine/words/verdict_words.h"
 
@@ -26,7 +26,7 @@ struct LayoutText {
 
 QString obstacleText(const Layout& layout, const Scenario& scenario) {
     return layout.status == LayoutStatus::Invalid
-        ? faultText(layout.error)
+        ? errorText(layout.error)
         : LayoutText::tr("impossible: %1")
               .arg(QString::fromStdString(layoutReason(layout, scenario, engineLanguage())));
 }

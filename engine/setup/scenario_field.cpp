@@ -4,6 +4,7 @@
 #include "engine/scenario/workload.h"
 #include "engine/setup/choices.h"
 #include "engine/setup/editor_words.h"
+#include "engine/words/number_text.h"
 #include "engine/words/setting_label.h"
 
 #include <QCoreApplication>
@@ -159,8 +160,9 @@ QString changeText(const Scenario& before, const Scenario& after) {
         return QCoreApplication::translate("ScenarioField", "%1: from %2 to %3")
             .arg(label, shortened(first->valueText(before)), shortened(first->valueText(after)));
     const int others = changed - 1;
-    return QCoreApplication::translate(
-        "ScenarioField", "%1 and %n more setting(s)", nullptr, others)
+    return pluralText(others,
+        QCoreApplication::translate("ScenarioField", "%1 and %n more setting"),
+        QCoreApplication::translate("ScenarioField", "%1 and %n more settings"))
         .arg(label);
 }
 

@@ -167,8 +167,9 @@ QString compressionPhrase(const std::string& path, const Scenario& scenario) {
 
 QString bucketPhrase(const std::string& path, const Scenario& scenario) {
     const auto count = setting(path)->value(scenario);
-    return count.is_number() ? SettingText::tr("%n bucket(s)", nullptr, count.get<int>())
-                             : QString();
+    return count.is_number()
+        ? pluralText(count.get<int>(), SettingText::tr("%n bucket"), SettingText::tr("%n buckets"))
+        : QString();
 }
 
 QString unitsPhrase(const Scenario& scenario) {
@@ -265,9 +266,9 @@ constexpr PhraseRow phraseRows[]{
         }},
     {"cluster.gpus_per_node", {},
         [](const Scenario& s) {
-            return s.cluster.gpusPerNode
-                ? SettingText::tr("%n GPU(s) per node", nullptr, *s.cluster.gpusPerNode)
-                : QString();
+            return s.cluster.gpusPerNode ? pluralText(*s.cluster.gpusPerNode,
+                       SettingText::tr("%n GPU per node"), SettingText::tr("%n GPUs per node"))
+                                         : QString();
         }},
     {"cluster.emulate", {},
         [](const Scenario& s) {

@@ -51,7 +51,8 @@ QString briefModelText(const Scenario& scenario) {
 QString rackText(const ClusterSettings& cluster) {
     const int racks = rackCount(cluster);
     if (cluster.gpusPerNode)
-        return SetupSummaryText::tr("%n node(s) of %1 GPUs", nullptr, racks)
+        return pluralText(racks, SetupSummaryText::tr("%n node of %1 GPUs"),
+            SetupSummaryText::tr("%n nodes of %1 GPUs"))
             .arg(std::min(*cluster.gpusPerNode, cluster.workers));
     return racks == 1 ? QString()
                       : SetupSummaryText::tr("%1 racks, %2 between them")

@@ -131,8 +131,8 @@ double StepCosts::speed(
 
 StepCosts stepCosts(const Scenario& original, double measuredSeconds) {
     if (!original.cluster.emulate)
-        throw ScenarioError(
-            "cluster.emulate", "simulation requires an emulated network (cluster.emulate)");
+        throw ScenarioError("cluster.emulate",
+            phrase("simulation requires an emulated network") + cliOnly(" (cluster.emulate)"));
     Scenario scenario = original;
     clearPlans(scenario);
     scenario.python.reset();

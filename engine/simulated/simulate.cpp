@@ -111,7 +111,7 @@ void requireSimulable(
                         * static_cast<double>(plan.steps)
                     > maxScriptSeconds)
                     throw ScenarioError("cluster.gpu",
-                        "is too slow: the script would outlast the range of cluster time");
+                        phrase("is too slow: the script would outlast the range of cluster time"));
     requireOneStep(scenario, plan.samples);
     requireMemory(scenario, plan.samples,
         options.train ? Execution::SimulatedTraining : Execution::TimingOnly);
@@ -123,12 +123,13 @@ void requireSimulatedTimes(const Scenario& scenario, double measuredSeconds) {
     if (scenario.cluster.compute.kind == ComputeKind::Measured && measuredSeconds <= 0
         && !scriptOf(scenario))
         throw ScenarioError("cluster.compute",
-            "a simulation cannot measure compute times. Pass --calibration with a run file of the "
-            "same model and batch size, or replace \"measured\" with {\"kind\": \"fixed\", "
-            "\"seconds\": ...}");
+            phrase("a simulation cannot measure compute times")
+                + cliOnly(". Pass --calibration with a run file of the same model and batch size, "
+                          "or replace \"measured\" with {\"kind\": \"fixed\", \"seconds\": ...}"));
     if (!scenario.cluster.emulate)
-        throw ScenarioError(
-            "cluster.emulate", "simulation requires an emulated network; set this field to true");
+        throw ScenarioError("cluster.emulate",
+            phrase("simulation requires an emulated network")
+                + cliOnly("; set this field to true"));
 }
 
 RunResult simulate(const Scenario& scenario, const SimulateOptions& options) {

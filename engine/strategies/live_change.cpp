@@ -96,8 +96,8 @@ void requireSentMessages(const Scenario& scenario) {
         for (const MessageKind kind : sent)
             all += (all.empty() ? "" : ", ") + std::string(info(kind).id);
         throw ScenarioError("faults[" + std::to_string(i) + "].message",
-            "must be a message type that " + std::string(textOf(scenario.architecture.kind))
-                + " sends: " + all + "; got \"" + dropped + '"');
+            phrase("must be a message type that %1 sends: %2; got \"%3\"",
+                {textOf(scenario.architecture.kind), all, dropped}));
     }
 }
 

@@ -29,11 +29,12 @@ ShapingPlan cachedShapingPlan(const Scenario& scenario) {
 void requireOnlyShapedRuns(const SweepPlan& plan) {
     if (plan.simulate)
         throw ScenarioError("",
-            "a sweep cannot be both simulated (--simulate, or \"simulate\" in its definition) and "
-            "measured on shaped links (--shaped-links, or \"shaped_links\")");
+            phrase(
+                "a sweep cannot be both simulated (--simulate, or \"simulate\" in its definition) "
+                "and measured on shaped links (--shaped-links, or \"shaped_links\")"));
     if (std::ranges::count(plan.axes, runKindPath, &SweepAxis::path) > 0)
         throw ScenarioError(std::string(runKindPath),
-            "cannot be varied on shaped links, where every run is measured");
+            phrase("cannot be varied on shaped links, where every run is measured"));
 }
 
 } // namespace
@@ -51,8 +52,8 @@ void keepShapeablePoints(
             points.push_back(std::move(point));
     }
     if (points.empty() && !limited.empty())
-        throw ScenarioError(
-            "", "no run of this sweep can be measured: " + limited.front().reason.sentence);
+        throw ScenarioError("",
+            phrase("no run of this sweep can be measured: %1", {limited.front().reason.sentence}));
     if (skipped)
         skipped->insert(skipped->end(), limited.begin(), limited.end());
 }

@@ -29,9 +29,10 @@ SweepDataCheck::SweepDataCheck(
 
 void SweepDataCheck::requireUnchanged(const std::string& path, const std::string& checksum) const {
     if (checksumsDiffer(m_used[m_indices.at(path)], checksum))
-        throw FileError("The data in " + path
-            + " has changed since this sweep started, so further runs would not be comparable. "
-              "Restore the data, or start a new sweep in another folder.");
+        throw FileError(
+            phrase("The data in %1 has changed since this sweep started, so further runs would not "
+                   "be comparable. Restore the data, or start a new sweep in another folder.",
+                {path}));
 }
 
 void SweepDataCheck::addRun(const DataSettings& data, const std::string& checksum) {

@@ -41,8 +41,8 @@ KeptSweep sweepOfFigure(const std::string& path) {
     const auto source = parsedJsonIfAny(figureSource(path));
     const std::string plan = textOfKey(source, keptPlanName);
     if (plan.empty())
-        throw FileError(
-            path + " is not a figure exported from a sweep, so there is no sweep to rerun.");
+        throw FileError(phrase(
+            "%1 is not a figure exported from a sweep, so there is no sweep to rerun.", {path}));
     KeptSweep kept{sweepFromText(plan), {}};
     kept.rows = rowsOf(textOfKey(source, keptTableName), kept.plan, path);
     return kept;

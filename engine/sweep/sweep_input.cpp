@@ -48,9 +48,9 @@ void requireSeparateValues(const SweepAxis& axis) {
         if ((hasUnit && left != "0")
             || (right.starts_with('0') && right.find_first_of("0123456789", 1) == 1))
             throw ScenarioError(field->path,
-                '"' + left + ',' + right.substr(0, 40)
-                    + "\" is ambiguous; give each value its own unit, and use commas only between "
-                      "values");
+                phrase("\"%1,%2\" is ambiguous; give each value its own unit, and use commas only "
+                       "between values",
+                    {left, right.substr(0, 40)}));
     }
 }
 

@@ -32,7 +32,7 @@ namespace {
 
 constexpr std::size_t mostRuns = 100'000;
 
-[[noreturn]] void refuse(std::string path, std::string sentence) {
+[[noreturn]] void refuse(std::string path, Phrase sentence) {
     throw ScenarioError(std::move(path), std::move(sentence));
 }
 
@@ -63,7 +63,7 @@ std::vector<std::string> withoutRanges(const std::vector<std::string>& texts) {
         if (!range)
             values.push_back(text);
         else if (range->last - range->first >= static_cast<std::int64_t>(mostRuns))
-            refuse("--vary", text + " has more than 100,000 values");
+            refuse("--vary", phrase("%1 has more than 100,000 values", {text}));
         else
             for (std::int64_t value = range->first; value <= range->last; ++value)
                 values.push_back(std::to_string(value));
@@ -82,7 +82,7 @@ void requireFewRuns(const SweepPlan& plan) {
     for (const SweepAxis& axis : plan.axes) {
         count *= axis.values.size();
         if (count > mostRuns)
-            refuse("", "More than 100,000 runs: use fewer values or fewer repeats");
+            refuse("", phrase("More than 100,000 runs: use fewer values or fewer repeats"));
     }
 }
 
@@ -94,13 +94,14 @@ Scenario baseAt(const SweepPlan& plan, const std::vector<std::string>& values,
         if (plan.axes[i].path == setupPath) {
             const auto setup = plan.setups.find(values[i]);
             if (setup == plan.setups.end())
-                refuse(plan.axes[i].path, "there is no scenario called \"" + values[i] + '"');
+                refuse(
+                    plan.axes[i].path, phrase("there is no scenario called \"%1\"", {values[i]}));
             base = setup->second;
             base.seed = plan.base.seed;
         } else if (plan.axes[i].path == runKindPath) {
             if (std::ranges::find(runKindIds, values[i]) == runKindIds.end())
-                refuse(
-                    plan.axes[i].path, "must be simulated, emulated or measured, got " + values[i]);
+                refuse(plan.axes[i].path,
+                    phrase("must be simulated, emulated or measured, got %1", {values[i]}));
             settings.push_back(
                 std::string("cluster.emulate=") + (values[i] == "measured" ? "false" : "true"));
         } else {
@@ -112,7 +113,7 @@ Scenario baseAt(const SweepPlan& plan, const std::vector<std::string>& values,
 [[noreturn]] void refuseAt(
     const SweepPlan& plan, const std::vector<std::string>& values, std::vector<Fault> faults) {
     for (Fault& fault : faults)
-        fault.sentence += " (in the sweep run at " + settingsText(plan, values) + ')';
+        fault.sentence += cliOnly(" (in the sweep run at " + settingsText(plan, values) + ')');
     throw ScenarioError(std::move(faults));
 }
 
@@ -195,9 +196,10 @@ void requireDifferentValues(const SweepAxis& axis) {
         const auto [first, isNew] = known.try_emplace(axisValueJson(text), text);
         if (!isNew)
             refuse(axis.path,
-                "lists the same value twice (" + first->second
-                    + (first->second == text ? "" : " and " + text)
-                    + "). Remove the duplicate; to repeat a configuration, use more seeds");
+                phrase("lists the same value twice (%1). Remove the duplicate; to repeat a "
+                       "configuration, use more seeds",
+                    {first->second == text ? Phrase(text)
+                                           : phrase("%1 and %2", {first->second, text})}));
     }
 }
 
@@ -211,12 +213,12 @@ SweepAxis rawSweepAxis(std::string_view text) {
     const std::size_t equals = text.find('=');
     if (equals == std::string_view::npos || equals == 0 || equals + 1 == text.size())
         refuse("--vary",
-            "must look like cluster.workers=2,4,8 or cluster.workers=2..8, got \""
-                + std::string(text.substr(0, 80)) + '"');
+            phrase("must look like cluster.workers=2,4,8 or cluster.workers=2..8, got \"%1\"",
+                {text.substr(0, 80)}));
     SweepAxis axis{
         std::string(text.substr(0, equals)), withoutRanges(parts(text.substr(equals + 1)))};
     if (std::ranges::find(axis.values, std::string()) != axis.values.end())
-        refuse(axis.path, "has an empty value between its commas");
+        refuse(axis.path, phrase("has an empty value between its commas"));
     return axis;
 }
 
@@ -330,7 +332,7 @@ std::vector<SweepPoint> sweepPoints(const SweepPlan& plan, std::vector<SkippedPo
     for (std::size_t i = 0; i < plan.axes.size(); ++i)
         for (std::size_t j = 0; j < i; ++j)
             if (plan.axes[i].path == plan.axes[j].path)
-                refuse(plan.axes[i].path, "is varied twice; list all its values together");
+                refuse(plan.axes[i].path, phrase("is varied twice; list all its values together"));
     for (const SweepAxis& axis : plan.axes)
         requireDifferentValues(axis);
     requireFewRuns(plan);

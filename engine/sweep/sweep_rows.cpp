@@ -43,7 +43,7 @@ std::map<int, std::vector<std::string>> rowsOf(std::string_view text, const Swee
     auto lines = parseSweepLines(text.substr(0, last == text.npos ? 0 : last + 2), plan);
     migrateSweepLines(lines, plan, folder);
     if (!lines.empty() && lines.front() != columns)
-        throw FileError(table + " has columns that do not match sweep.json.");
+        throw FileError(phrase("%1 has columns that do not match sweep.json.", {table}));
     const std::size_t runs = placesOf(plan) * static_cast<std::size_t>(plan.repeats);
     std::map<int, std::vector<std::string>> rows;
     for (std::size_t i = 1; i < lines.size(); ++i) {

@@ -53,7 +53,7 @@ std::string contentsOf(int descriptor, const std::string& path) {
     for (;;) {
         const ssize_t count = ::read(descriptor, buffer, sizeof buffer);
         if (count < 0)
-            throw FileError("Cannot read " + path + ": " + std::strerror(errno) + '.');
+            throw FileError(phrase("Cannot read %1: %2.", {path, std::strerror(errno)}));
         if (count == 0)
             return text;
         text.append(buffer, static_cast<std::size_t>(count));
@@ -89,16 +89,19 @@ void SweepTable::openLocked(bool resume) {
     const int flags = O_RDWR | O_CLOEXEC | O_CREAT | O_NOFOLLOW | (resume ? 0 : O_EXCL);
     m_descriptor = ::open(path.c_str(), flags, 0666);
     if (m_descriptor < 0 && errno == EEXIST)
-        throw FileError(path
-            + " exists already; add --resume to continue that sweep, or choose another folder.");
+        throw FileError(phrase(
+            "%1 exists already; add --resume to continue that sweep, or choose another folder.",
+            {path}));
     if (m_descriptor < 0)
-        throw FileError(path + " could not be written: "
-            + (errno == ELOOP ? "it is a symbolic link, not a regular file" : reasonOf(errno))
-            + '.');
+        throw FileError(phrase("%1 could not be written: %2.",
+            {path,
+                errno == ELOOP ? phrase("it is a symbolic link, not a regular file")
+                               : reasonOf(errno)}));
     // Two sweeps in one folder would take each other's records away. Ends with the process.
     if (::flock(m_descriptor, LOCK_EX | LOCK_NB) != 0 && errno == EWOULDBLOCK) {
         ::close(std::exchange(m_descriptor, -1));
-        throw FileError(path + " is being written by another sweep; wait for it to finish.");
+        throw FileError(
+            phrase("%1 is being written by another sweep; wait for it to finish.", {path}));
     }
 }
 
@@ -123,7 +126,7 @@ void SweepTable::readRows(const SweepPlan& plan) {
     const std::size_t whole = last == std::string::npos ? 0 : last + 2;
     if (::ftruncate(m_descriptor, static_cast<off_t>(whole)) != 0
         || ::lseek(m_descriptor, 0, SEEK_END) < 0)
-        throw FileError(m_path + " could not be written: " + reasonOf(errno) + '.');
+        throw FileError(phrase("%1 could not be written: %2.", {m_path, reasonOf(errno)}));
     if (whole == 0)
         return write(line(m_columns));
     auto lines = parseSweepLines(std::string_view(text).substr(0, whole), plan);
@@ -131,15 +134,15 @@ void SweepTable::readRows(const SweepPlan& plan) {
         = migrateSweepLines(lines, plan, std::filesystem::path(m_path).parent_path().string());
     if (lines.front() != m_columns)
         throw ScenarioError("--resume",
-            "the table " + m_path
-                + " has different columns than expected: it was written by another sweep or "
-                  "Ringside version");
+            phrase("the table %1 has different columns than expected: it was written by another "
+                   "sweep or Ringside version",
+                {m_path}));
     for (std::size_t i = 1; i < lines.size(); ++i) {
         int number = 0;
         const std::string& cell = lines[i].front();
         std::from_chars(cell.data(), cell.data() + cell.size(), number);
         if (number < 1 || lines[i].size() != m_columns.size() || numberOf(plan, lines[i]) != number)
-            throw FileError(m_path + ", row " + std::to_string(i + 1) + ": not a valid sweep row.");
+            throw FileError(phrase("%1, row %2: not a valid sweep row.", {m_path, i + 1}));
         m_rows[number] = lines[i];
     }
     if (migrated || hasUnescapedFormula(std::string_view(text).substr(0, whole)))
@@ -177,13 +180,13 @@ void SweepTable::write(const std::string& text) {
         if (count < 0 && errno == EINTR)
             continue;
         if (count <= 0)
-            throw FileError(
-                m_path + " could not be written: " + reasonOf(count == 0 ? ENOSPC : errno) + '.');
+            throw FileError(phrase(
+                "%1 could not be written: %2.", {m_path, reasonOf(count == 0 ? ENOSPC : errno)}));
         done += static_cast<std::size_t>(count);
     }
     if (::fsync(m_descriptor) != 0
         && errno != EINVAL) // EINVAL: a pipe, which has no disk behind it
-        throw FileError(m_path + " could not be written: " + reasonOf(errno) + '.');
+        throw FileError(phrase("%1 could not be written: %2.", {m_path, reasonOf(errno)}));
 }
 
 } // namespace ringside

@@ -50,7 +50,7 @@ Scenario baseOf(const json& value) {
     for (const BuiltInScenario& builtIn : builtInScenarios())
         if (builtIn.name == value.get<std::string>())
             return scenarioFromJson(builtIn.text);
-    throw ScenarioError("scenario", "there is no built-in scenario " + jsonText(value));
+    throw ScenarioError("scenario", phrase("there is no built-in scenario %1", {jsonText(value)}));
 }
 
 /// A word as people write it behind --set: without quotes unless it would then be something else.
@@ -66,10 +66,10 @@ std::vector<SweepAxis> axesOf(const ordered_json& vary) {
     std::vector<SweepAxis> axes;
     if (!vary.is_object())
         throw ScenarioError(
-            "vary", "must be an object that maps each field path to a list of values");
+            "vary", phrase("must be an object that maps each field path to a list of values"));
     for (const auto& [path, values] : vary.items()) {
         if (!values.is_array() || values.empty())
-            throw ScenarioError("vary." + path, "must be a list of at least one value");
+            throw ScenarioError("vary." + path, phrase("must be a list of at least one value"));
         SweepAxis axis{path, {}};
         for (const ordered_json& value : values)
             axis.values.push_back(path == setupPath && value.is_string() ? value.get<std::string>()
@@ -88,7 +88,7 @@ double wholeNumberIn(const ordered_json& value) {
 int countOf(const char* name, const ordered_json& value) {
     const double count = wholeNumberIn(value);
     if (count < 1 || count > mostRepeats)
-        throw ScenarioError(name, "must be a whole number from 1 to 10000");
+        throw ScenarioError(name, phrase("must be a whole number from 1 to 10000"));
     return static_cast<int>(count);
 }
 
@@ -96,7 +96,7 @@ bool switchIn(const ordered_json& sweep, const char* name) {
     const ordered_json value = sweep.value(name, ordered_json(false));
     const auto on = parseSwitch(value.is_string() ? value.get<std::string>() : jsonText(value));
     if (!on)
-        throw ScenarioError(name, "must be true or false");
+        throw ScenarioError(name, phrase("must be true or false"));
     return *on;
 }
 
@@ -105,15 +105,15 @@ bool switchIn(const ordered_json& sweep, const char* name) {
 TrainingTarget sweepTarget(std::string_view name, const std::string& value) {
     const auto known = std::ranges::find(targetNames, name);
     if (known == targetNames.end())
-        throw ScenarioError(
-            "target", "must be one test_accuracy, such as 0.7, or one squared_gradient_norm");
+        throw ScenarioError("target",
+            phrase("must be one test_accuracy, such as 0.7, or one squared_gradient_norm"));
     const auto kind = static_cast<TrainingTarget::Kind>(known - targetNames.begin());
     const double number = parseQuantity(value, {}).value.value_or(0);
     const bool isAccuracy = kind == TrainingTarget::Kind::TestAccuracy;
     if (!(number > 0) || (isAccuracy && number > 1))
         throw ScenarioError("target." + std::string(name),
-            isAccuracy ? "must be above 0 and at most 1, such as 0.7 or 70%"
-                       : "must be a number above 0");
+            isAccuracy ? phrase("must be above 0 and at most 1, such as 0.7 or 70%")
+                       : phrase("must be a number above 0"));
     return {kind, number};
 }
 
@@ -162,11 +162,11 @@ SweepPlan sweepFromText(std::string_view text) {
         throw ScenarioError(std::move(duplicates));
     if (!value.is_object() || wholeNumberIn(value.value("ringside_sweep", ordered_json())) != 1)
         throw ScenarioError("ringside_sweep",
-            "must be 1. This file is not a sweep description; use the sweep.json from a sweep "
-            "folder");
+            phrase("must be 1. This file is not a sweep description; use the sweep.json from a "
+                   "sweep folder"));
     for (const auto& [name, field] : value.items())
         if (std::ranges::find(fieldNames, name) == fieldNames.end())
-            throw ScenarioError(name.substr(0, 40), "is not a field of a sweep");
+            throw ScenarioError(name.substr(0, 40), phrase("is not a field of a sweep"));
     SweepPlan plan;
     if (value.contains("scenario"))
         plan.base = baseOf(parsedJson(jsonText(value["scenario"])));
@@ -193,7 +193,7 @@ SweepPlan sweepFromText(std::string_view text) {
     plan.evaluatesBySteps = switchIn(value, "evaluate_by_steps");
     const ordered_json study = value.value("study", ordered_json(impliedStudy(plan.base)));
     if (!study.is_string())
-        throw ScenarioError("study", "must be the name of a built-in sweep, or empty");
+        throw ScenarioError("study", phrase("must be the name of a built-in sweep, or empty"));
     plan.study = study;
     plan.adapts = switchIn(value, "adapt");
     plan.movesStragglers = switchIn(value, "move_stragglers") || !variesWorkers(plan);

@@ -2,6 +2,7 @@
 // Steps that overlap. All that one begins with is there when its backward pass begins, so that
 // every cycle from there to the next backward pass is the same: exact for equal workers and links,
 // whose network interfaces all do the same at the same time.
+#include "engine/base/phrase.h"
 #include "engine/base/time.h"
 #include "engine/scenario/architectures.h"
 #include "engine/theory/equations.h"
@@ -125,8 +126,9 @@ AcrossSteps acrossSteps(ArchitectureKind kind, const Constants& c) {
 
 void addAcrossSteps(Sum& sum, ArchitectureKind kind, const Constants& c) {
     sum.add(Part::Communication, "K (T - t_c)",
-        "communication not hidden by the backward pass or the next forward pass; T is the step "
-        "time",
+        translatable(
+            "communication not hidden by the backward pass or the next forward pass; T is the step "
+            "time"),
         acrossSteps(kind, c).step - slowestSeconds(c));
 }
 

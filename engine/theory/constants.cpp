@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/base/phrase.h"
 #include "engine/scenario/cluster/machine_links.h"
 #include "engine/theory/equations.h"
 
@@ -43,34 +44,40 @@ std::vector<std::string> caveatsOf(const Scenario& scenario, bool drawn) {
     const ClusterSettings& cluster = scenario.cluster;
     std::vector<std::string> caveats;
     if (!drawn && !cluster.stragglers.empty())
-        caveats.push_back(
-            "The formula ignores this scenario's stragglers, so real steps take longer.");
+        caveats.push_back(translatable(
+            "The formula ignores this scenario's stragglers, so real steps take longer."));
     if (!drawn && !computeIsConstant(cluster.compute))
-        caveats.push_back(
-            "Compute times differ between workers or steps; the formula uses their mean.");
+        caveats.push_back(translatable(
+            "Compute times differ between workers or steps; the formula uses their mean."));
     if (hasUnequalLinks(scenario))
-        caveats.push_back("The formula assumes identical links, but some nodes in this scenario "
-                          "have their own link settings.");
+        caveats.push_back(
+            translatable("The formula assumes identical links, but some nodes in this scenario "
+                         "have their own link settings."));
     if (cluster.jitterS != 0)
-        caveats.push_back(
-            "The formula ignores jitter, which delays every step that waits for several messages.");
+        caveats.push_back(translatable("The formula ignores jitter, which delays every step that "
+                                       "waits for several messages."));
     if (cluster.loss != 0)
-        caveats.push_back("The formula ignores packet loss and retransmission timeouts.");
-    if (!scenario.faults.empty())
-        caveats.push_back("The formula ignores this scenario's planned faults.");
-    if (!scenario.changes.empty())
         caveats.push_back(
-            "The formula uses the initial settings and ignores changes planned during the run.");
+            translatable("The formula ignores packet loss and retransmission timeouts."));
+    if (!scenario.faults.empty())
+        caveats.push_back(translatable("The formula ignores this scenario's planned faults."));
+    if (!scenario.changes.empty())
+        caveats.push_back(translatable(
+            "The formula uses the initial settings and ignores changes planned during the run."));
     const ArchitectureSettings& a = scenario.architecture;
     if (isEager(a.kind) && (a.fullRoundEvery > 0 || a.streakLimit > 0 || a.pendingLimit > 0))
-        caveats.push_back("The formula ignores full rounds, which wait for all workers.");
+        caveats.push_back(
+            translatable("The formula ignores full rounds, which wait for all workers."));
     if (isEager(a.kind) && a.modelSyncEveryEpochs > 0)
-        caveats.push_back("The formula ignores the time and traffic of model synchronization.");
+        caveats.push_back(
+            translatable("The formula ignores the time and traffic of model synchronization."));
     if (triggerOf(a.kind) == Trigger::Quorum && a.adaptEvery > 0)
-        caveats.push_back("The quorum is adaptive; the formula uses its initial value.");
+        caveats.push_back(
+            translatable("The quorum is adaptive; the formula uses its initial value."));
     if (!cluster.emulate)
-        caveats.push_back("The network is not emulated, so its real bandwidth and latency may "
-                          "differ from the scenario's values, which the formula uses.");
+        caveats.push_back(
+            translatable("The network is not emulated, so its real bandwidth and latency may "
+                         "differ from the scenario's values, which the formula uses."));
     return caveats;
 }
 
@@ -95,8 +102,8 @@ void addPartition(Constants& constants, Scenario scenario) {
     if (layerTimes.size() + 1 != scenario.model.layers.size())
         layerTimes.clear();
     if (!hasValidSplit(scenario))
-        constants.caveats.emplace_back(
-            "The model cannot be split like this, so the formula uses the nearest valid split.");
+        constants.caveats.emplace_back(translatable(
+            "The model cannot be split like this, so the formula uses the nearest valid split."));
     scenario = withNearestValidSplit(std::move(scenario));
     if (hasValidSplit(scenario))
         constants.partition = std::make_shared<const ModelPartition>(scenario);

@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/base/phrase.h"
 #include "engine/theory/equations.h"
 #include "engine/theory/sum.h"
 
@@ -15,8 +16,9 @@ void addHeadStart(Sum& sum, const Constants& c, double exchanges) {
     const double got = ringHeadStart(c.workers, c.latency, oneSlowWorker(c) / exchanges);
     if (got > 0)
         sum.add(Part::Latency, "-K h",
-            "the ring forwards chunks while the straggler computes, which saves time h (at most "
-            "w-2 latencies per step)",
+            translatable("the ring forwards chunks while the straggler computes, which saves time "
+                         "h (at most "
+                         "w-2 latencies per step)"),
             -exchanges * got);
 }
 
@@ -31,19 +33,21 @@ void addPartialWaiting(Sum& sum, const Constants& c, const char* meaning) {
 void addServerTransfers(Sum& sum, const Constants& c) {
     const Shard shard = shardOf(c);
     const double phase = c.workers * shard.bytes / c.bandwidth;
-    sum.add(Part::Communication, "K w W/(S B)", "pull: each server sends its shard to every worker",
-           phase)
+    sum.add(Part::Communication, "K w W/(S B)",
+           translatable("pull: each server sends its shard to every worker"), phase)
         .describe(TermRole::Messages, c.workers, c.bandwidth);
     sum.add(Part::Communication, "K w W/(S B)",
-           "push: each server receives its shard of every gradient", phase)
+           translatable("push: each server receives its shard of every gradient"), phase)
         .describe(TermRole::Messages, c.workers, c.bandwidth);
     if (c.workers > 1)
         sum.add(Part::Communication, "-K (w-1) sigma/B",
-            "workers receive the weights one packet (sigma bytes) apart, so some can push early",
+            translatable("workers receive the weights one packet (sigma bytes) apart, so some can "
+                         "push early"),
             -(c.workers - 1) * shard.lastSegment / c.bandwidth);
     if (c.servers > 1)
         sum.add(Part::Communication, "K (S-1) s/B",
-               "the servers take turns on each worker's link, one packet (s bytes) at a time",
+               translatable(
+                   "the servers take turns on each worker's link, one packet (s bytes) at a time"),
                (c.servers - 1) * shard.segment / c.bandwidth)
             .describe(TermRole::Correction);
 }
@@ -56,12 +60,14 @@ void addBoundTransfers(Sum& sum, const Constants& c) {
     const double phase = std::max(1.0, c.workers * share) * c.modelBytes / c.bandwidth;
     const std::string symbol = uneven ? "K max(w f, 1) W/B" : "K max(w/S, 1) W/B";
     sum.add(Part::Communication, symbol,
-        uneven ? "pull: limited by the slower of a worker's link and the busiest server, which "
-                 "holds fraction f of the weights"
-               : "pull: limited by the server's or the worker's link, whichever takes longer",
+        uneven ? translatable(
+            "pull: limited by the slower of a worker's link and the busiest server, which "
+            "holds fraction f of the weights")
+               : translatable(
+                   "pull: limited by the server's or the worker's link, whichever takes longer"),
         phase);
-    sum.add(Part::Communication, symbol, "push: sending gradients takes as long as pulling weights",
-        phase);
+    sum.add(Part::Communication, symbol,
+        translatable("push: sending gradients takes as long as pulling weights"), phase);
 }
 
 /// The late gradient travels last, and alone: the time that the server takes for the others' passes
@@ -80,18 +86,21 @@ Corrected compressedServer(const Constants& c) {
     Sum sum(c);
     const Shard shard = shardOf(c);
     const double push = c.compressedBytes / c.servers;
-    sum.add(Part::Communication, "K w W/(S B)", "pull: each server sends its shard to every worker",
+    sum.add(Part::Communication, "K w W/(S B)",
+           translatable("pull: each server sends its shard to every worker"),
            c.workers * shard.bytes / c.bandwidth)
         .describe(TermRole::Messages, c.workers, c.bandwidth);
     sum.add(Part::Communication, "K max(w p - (w-1) S sigma, p)/(S B)",
-        "push: workers send compressed gradients (p bytes), partly while others pull their last "
-        "packet (sigma bytes)",
+        translatable("push: workers send compressed gradients (p bytes), partly while others pull "
+                     "their last "
+                     "packet (sigma bytes)"),
         std::max(c.workers * push - (c.workers - 1) * shard.lastSegment, push) / c.bandwidth);
-    sum.add(Part::Latency, "2 K alpha", "one latency for the pull and one for the push",
-           2 * c.latency)
+    sum.add(Part::Latency, "2 K alpha",
+           translatable("one latency for the pull and one for the push"), 2 * c.latency)
         .describe(TermRole::Latency, 2);
     if (c.updateSeconds > 0)
-        sum.add(Part::Wait, "K t_u", "all workers wait for the server's update", c.updateSeconds)
+        sum.add(Part::Wait, "K t_u", translatable("all workers wait for the server's update"),
+               c.updateSeconds)
             .describe(TermRole::Update);
     addLateness(sum, c);
     return sum.take();
@@ -106,10 +115,11 @@ Corrected compressedRing(const Constants& c) {
             addRingOfRacks(sum, c, {hops, c.compressedBytes, "K (w-1)", "p"});
         } else {
             sum.add(Part::Communication, "K (w-1) p/B",
-                   "allgather of the compressed gradients, p bytes each",
+                   translatable("allgather of the compressed gradients, p bytes each"),
                    hops * c.compressedBytes / c.bandwidth)
                 .describe(TermRole::Hops, hops, c.bandwidth);
-            sum.add(Part::Latency, "K (w-1) alpha", "one latency per hop", hops * c.latency);
+            sum.add(Part::Latency, "K (w-1) alpha", translatable("one latency per hop"),
+                hops * c.latency);
         }
     }
     addLateness(sum, c);
@@ -135,18 +145,21 @@ void addUnequalPushes(Sum& sum, const Constants& c, double share) {
         for (const double seconds : c.workerSeconds)
             pushesPerSecond += 1 / pushCycle(c, seconds);
         sum.add(Part::Wait, "K (h - cycle)",
-            "faster workers push more often; h is the harmonic mean of the workers' step times, "
-            "and cycle is the step time at compute time t_c",
+            translatable("faster workers push more often; h is the harmonic mean of the workers' "
+                         "step times, "
+                         "and cycle is the step time at compute time t_c"),
             c.workers / pushesPerSecond - pushCycle(c, c.computeSeconds));
         return;
     }
     const double slowest = slowestWorkerSeconds(c);
     sum.add(Part::Wait, "K (E[max t_c] - t_c)",
-        "the epoch ends when the slowest worker finishes its K steps", slowest - c.computeSeconds);
+        translatable("the epoch ends when the slowest worker finishes its K steps"),
+        slowest - c.computeSeconds);
     sum.add(Part::Wait, "2 K (w-1) W/(S B) W/(S B)/cycle",
-           "the slowest worker competes with the others for the server's link; cycle is that "
-           "worker's "
-           "step time",
+           translatable(
+               "the slowest worker competes with the others for the server's link; cycle is that "
+               "worker's "
+               "step time"),
            2 * (c.workers - 1) * share * share / pushCycle(c, slowest))
         .describe(TermRole::Queueing);
 }
@@ -158,12 +171,13 @@ Corrected parameterServer(const Constants& c) {
         return compressedServer(c);
     Sum sum(c);
     serverFormIsExact(c) ? addServerTransfers(sum, c) : addBoundTransfers(sum, c);
-    sum.add(Part::Latency, "2 K alpha", "one latency for the pull and one for the push",
-           2 * c.latency)
+    sum.add(Part::Latency, "2 K alpha",
+           translatable("one latency for the pull and one for the push"), 2 * c.latency)
         .describe(TermRole::Latency, 2);
     addOverlap(sum, ArchitectureKind::Ps, c, 0);
     if (c.updateSeconds > 0)
-        sum.add(Part::Wait, "K t_u", "all workers wait for the server's update", c.updateSeconds)
+        sum.add(Part::Wait, "K t_u", translatable("all workers wait for the server's update"),
+               c.updateSeconds)
             .describe(TermRole::Update);
     addLateness(sum, c, hiddenByServer(c));
     return sum.take();
@@ -176,12 +190,13 @@ Corrected peerToPeer(const Constants& c) {
     } else if (c.workers > 1) {
         const bool whole = c.compressedBytes == 0;
         sum.add(Part::Communication, whole ? "K (w-1) W/B" : "K (w-1) p/B",
-               whole ? "the full gradient is sent to every other worker"
-                     : "a compressed gradient of p bytes is sent to every other worker",
+               whole
+                   ? translatable("the full gradient is sent to every other worker")
+                   : translatable("a compressed gradient of p bytes is sent to every other worker"),
                (c.workers - 1) * (whole ? c.modelBytes : c.compressedBytes) / c.bandwidth)
             .describe(TermRole::Messages, c.workers - 1, c.bandwidth);
-        sum.add(Part::Latency, "K alpha", "messages are sent in parallel, so latency counts once",
-            c.latency);
+        sum.add(Part::Latency, "K alpha",
+            translatable("messages are sent in parallel, so latency counts once"), c.latency);
         addOverlap(
             sum, ArchitectureKind::P2p, c, (static_cast<double>(c.buckets.size()) - 1) * c.latency);
     }
@@ -211,10 +226,11 @@ Corrected ring(const Constants& c) {
             addRingOfRacks(sum, c, {hops, c.modelBytes / c.workers, "2 K (w-1)", "(W/w)"});
         } else {
             sum.add(Part::Communication, "2 K (w-1) W/(w B)",
-                   "reduce-scatter, then allgather: w-1 hops each",
+                   translatable("reduce-scatter, then allgather: w-1 hops each"),
                    hops * c.modelBytes / (c.workers * c.bandwidth))
                 .describe(TermRole::Hops, hops, c.bandwidth);
-            sum.add(Part::Latency, "2 K (w-1) alpha", "one latency per hop", hops * c.latency);
+            sum.add(Part::Latency, "2 K (w-1) alpha", translatable("one latency per hop"),
+                hops * c.latency);
         }
         addOverlap(sum, ArchitectureKind::Ring, c, c.allreduceTable ? 0 : exchange - whole);
     }
@@ -236,16 +252,19 @@ Corrected localSgd(const Constants& c) {
             addRingOfRacks(sum, c, {hops, c.modelBytes / c.workers, "2 N (w-1)", "(W/w)"});
         } else {
             sum.add(Part::Communication, "2 N (w-1) W/(w B)",
-                   "N ring allreduces of the weights per epoch: one every H steps, and one after "
-                   "the last step",
+                   translatable("N ring allreduces of the weights per epoch: one every H steps, "
+                                "and one after "
+                                "the last step"),
                    hops * c.modelBytes / (c.workers * c.bandwidth))
                 .describe(TermRole::Hops, hops, c.bandwidth);
-            sum.add(Part::Latency, "2 N (w-1) alpha", "one latency per hop", hops * c.latency);
+            sum.add(Part::Latency, "2 N (w-1) alpha", translatable("one latency per hop"),
+                hops * c.latency);
         }
     }
     addPartialWaiting(sum, c,
-        "waiting for the slowest worker of each period; h is its mean compute time over the H "
-        "steps");
+        translatable(
+            "waiting for the slowest worker of each period; h is its mean compute time over the H "
+            "steps"));
     if (c.stepsPerEpoch > 0)
         addHeadStart(sum, c, averagesPerEpoch(c) / static_cast<double>(c.stepsPerEpoch));
     return sum.take();
@@ -260,22 +279,23 @@ Corrected gossip(const Constants& c) {
         sum.add(Part::Communication,
             neighbourCount(c) == 1 ? "K max(0, W/B + alpha - t_c)"
                                    : "K max(0, 2 W/B + alpha - t_c)",
-            "communication not hidden by computation",
+            translatable("communication not hidden by computation"),
             std::max(0.0, transfer + c.latency - slowestSeconds(c)));
     } else if (c.workers > 1) {
         sum.add(Part::Communication, neighbourCount(c) == 1 ? "K W/B" : "2 K W/B",
-               c.pushes ? "each worker sends all its weights to one peer"
-                        : "each worker sends all its weights to each ring neighbour",
+               c.pushes ? translatable("each worker sends all its weights to one peer")
+                        : translatable("each worker sends all its weights to each ring neighbour"),
                transfer)
             .describe(TermRole::Messages, neighbourCount(c), c.bandwidth);
-        sum.add(Part::Latency, "K alpha", "messages are sent in parallel, so latency counts once",
-            c.latency);
+        sum.add(Part::Latency, "K alpha",
+            translatable("messages are sent in parallel, so latency counts once"), c.latency);
     }
     // Who is late hands it on to a neighbour a step, and gets it back: in the long run all go at
     // the pace of the slowest, the largest mean of a cycle of waits. Source: Baccelli, Cohen,
     // Olsder and Quadrat, Synchronization and Linearity, section 3.2.
-    addPartialWaiting(
-        sum, c, "waiting for slower neighbours; h is the step time on links that take no time");
+    addPartialWaiting(sum, c,
+        translatable(
+            "waiting for slower neighbours; h is the step time on links that take no time"));
     return sum.take();
 }
 
@@ -284,26 +304,29 @@ Corrected gossip(const Constants& c) {
 Corrected asynchronousServer(const Constants& c) {
     Sum sum(c);
     const double share = c.modelBytes / (c.servers * c.bandwidth);
-    sum.add(Part::Communication, "K W/B", "push: the whole gradient crosses the worker's link",
+    sum.add(Part::Communication, "K W/B",
+           translatable("push: the whole gradient crosses the worker's link"),
            c.modelBytes / c.bandwidth)
         .describe(TermRole::Messages, 1, c.bandwidth);
     sum.add(Part::Communication, "K W/(S B)",
-           "pull: the worker waits for the last shard of the weights", share)
+           translatable("pull: the worker waits for the last shard of the weights"), share)
         .describe(TermRole::Messages, 1, c.bandwidth);
-    sum.add(Part::Latency, "2 K alpha", "one latency for the push and one for the pull",
-           2 * c.latency)
+    sum.add(Part::Latency, "2 K alpha",
+           translatable("one latency for the push and one for the pull"), 2 * c.latency)
         .describe(TermRole::Latency, 2);
     if (c.updateSeconds > 0)
-        sum.add(Part::Wait, "K t_u", "the server applies the pushed gradient", c.updateSeconds)
+        sum.add(Part::Wait, "K t_u", translatable("the server applies the pushed gradient"),
+               c.updateSeconds)
             .describe(TermRole::Update);
     addUnequalPushes(sum, c, share);
     const double cycle = sum.stepSeconds();
     const double server = c.workers * std::max(share, c.updateSeconds);
     if (server > cycle)
         sum.add(Part::Wait, "K (w max(W/(S B), t_u) - cycle)",
-               "pushes queue at the server, which is the bottleneck; cycle is the step time "
-               "without "
-               "queueing",
+               translatable(
+                   "pushes queue at the server, which is the bottleneck; cycle is the step time "
+                   "without "
+                   "queueing"),
                server - cycle)
             .describe(TermRole::Queueing);
     return sum.take();

@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/base/phrase.h"
 #include "engine/scenario/architectures.h"
 #include "engine/theory/equations.h"
 #include "engine/theory/sum.h"
@@ -25,37 +26,40 @@ static Corrected roundPerStep(ArchitectureKind kind, const Constants& c) {
         solo           ? "K E[min t_c]"
             : majority ? "K E[t_c]"
                        : "K E[Q-th t_c]",
-        solo           ? "a round begins when the first worker is ready"
-            : majority ? "a round begins when a randomly chosen worker is ready"
-                       : "a round begins when Q workers (the quorum) are ready",
+        solo           ? translatable("a round begins when the first worker is ready")
+            : majority ? translatable("a round begins when a randomly chosen worker is ready")
+                       : translatable("a round begins when Q workers (the quorum) are ready"),
         trigger.seconds);
     if (c.workers < 2)
         return sum.take();
     const int hops = std::bit_width(static_cast<unsigned>(c.workers - 1));
     sum.add(Part::Latency, "K ceil(log2 w) alpha",
-           "notifying all workers that the round has started (upper bound)", hops * c.latency)
+           translatable("notifying all workers that the round has started (upper bound)"),
+           hops * c.latency)
         .describe(TermRole::Latency, hops);
     // Nobody waits beyond the normal compute time, so the window is free unless a round starts
     // sooner.
     if (const double window = std::min(c.activationWindow, c.computeSeconds - trigger.seconds);
         window > 1e-12)
         sum.add(Part::Latency, "K t_w",
-               "activation window: workers that are still computing delay their contributions "
-               "(upper "
-               "bound)",
+               translatable(
+                   "activation window: workers that are still computing delay their contributions "
+                   "(upper "
+                   "bound)"),
                window)
             .describe(TermRole::Correction);
     if (triggerOf(kind) == Trigger::Quorum)
         sum.add(Part::Latency, "K alpha",
-            "each worker reports that it is ready, so the quorum can be counted", c.latency);
+            translatable("each worker reports that it is ready, so the quorum can be counted"),
+            c.latency);
     if (c.doubling) {
         const int exchanges = std::bit_width(static_cast<unsigned>(c.workers)) - 1;
         const int folds = std::has_single_bit(static_cast<unsigned>(c.workers)) ? 0 : 2;
         sum.add(Part::Communication, "K log2(w) W/B",
-               "in each hop, pairs of workers exchange full-size partial sums",
+               translatable("in each hop, pairs of workers exchange full-size partial sums"),
                (exchanges + folds) * c.modelBytes / c.bandwidth)
             .describe(TermRole::Hops, exchanges + folds, c.bandwidth);
-        sum.add(Part::Latency, "K log2(w) alpha", "one latency per hop",
+        sum.add(Part::Latency, "K log2(w) alpha", translatable("one latency per hop"),
             (exchanges + folds) * c.latency);
         return sum.take();
     }
@@ -66,10 +70,12 @@ static Corrected roundPerStep(ArchitectureKind kind, const Constants& c) {
             .describe(TermRole::Allreduce);
         return sum.take();
     }
-    sum.add(Part::Communication, "2 K (w-1) W/(w B)", "ring allreduce of the available gradients",
+    sum.add(Part::Communication, "2 K (w-1) W/(w B)",
+           translatable("ring allreduce of the available gradients"),
            chunks * c.modelBytes / (c.workers * c.bandwidth))
         .describe(TermRole::Hops, chunks, c.bandwidth);
-    sum.add(Part::Latency, "2 K (w-1) alpha", "one latency per hop", chunks * c.latency);
+    sum.add(
+        Part::Latency, "2 K (w-1) alpha", translatable("one latency per hop"), chunks * c.latency);
     return sum.take();
 }
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/theory/family_rules.h"
 
+#include "engine/base/phrase.h"
 #include "engine/theory/coverage.h"
 
 #include <algorithm>
@@ -52,21 +53,22 @@ bool isPlainExchange(const Constants& c) {
 }
 
 std::string_view ringStragglersAssumption(const Constants& c) {
-    return workersDiffer(c) && c.workers > 2 && oneSlowWorker(c) == 0
-        ? "With several stragglers the formula is an upper bound. Faster workers forward "
-          "chunks early, which can hide the latency of up to w-2 hops."
-        : "";
+    return workersDiffer(c) && c.workers > 2 && oneSlowWorker(c) == 0 ? translatable(
+               "With several stragglers the formula is an upper bound. Faster workers forward "
+               "chunks early, which can hide the latency of up to w-2 hops.")
+                                                                      : "";
 }
 
 constexpr std::string_view serverContention
-    = "The formula does not cover contention between the parameter servers.";
+    = translatable("The formula does not cover contention between the parameter servers.");
 
 } // namespace
 
 std::string_view commonStepAssumption(const Constants& c) {
     return workersDiffer(c) && c.computeVaries
-        ? "Compute times vary. The formula assumes that all workers start each step together and "
-          "wait for the slowest."
+        ? translatable(
+            "Compute times vary. The formula assumes that all workers start each step together and "
+            "wait for the slowest.")
         : "";
 }
 
@@ -74,28 +76,31 @@ Notes serverNotes(const Constants& c) {
     Notes notes;
     if (c.compressedBytes > 0)
         notes.push_back(
-            "Gradients are compressed but the pulled weights are not, so compression can at "
-            "most halve the step time."
+            translatable(
+                "Gradients are compressed but the pulled weights are not, so compression can at "
+                "most halve the step time.")
             + std::string(
                 c.servers > 1 ? " With several servers the prediction is approximate." : ""));
     if (c.servers > 1)
-        notes.emplace_back("Eq. 8 of arXiv 1909.02061 covers one server. For S servers, we assume "
-                           "that each worker gets S times the bandwidth.");
+        notes.emplace_back(
+            translatable("Eq. 8 of arXiv 1909.02061 covers one server. For S servers, we assume "
+                         "that each worker gets S times the bandwidth."));
     if (c.largestShare > 0)
         notes.push_back("Servers hold whole tensors, so shards differ in size. The formula gives a "
                         "bound from the largest shard, which holds f = "
             + std::to_string(std::lround(100 * c.largestShare)) + " % of the weights.");
     else if (!serverFormIsExact(c))
         notes.emplace_back(
-            "With fewer workers than servers, the formula can be off by the transfer "
-            "time of one or two packets.");
+            translatable("With fewer workers than servers, the formula can be off by the transfer "
+                         "time of one or two packets."));
     return notes;
 }
 
 std::string_view serverAssumption(const Constants& c) {
     if (workersDiffer(c) && (c.servers > 1 || c.overlap))
-        return "The formula assumes that the straggler sends its gradient after all others have "
-               "been sent. This holds with one server and no overlap.";
+        return translatable(
+            "The formula assumes that the straggler sends its gradient after all others have "
+            "been sent. This holds with one server and no overlap.");
     return commonStepAssumption(c);
 }
 
@@ -115,22 +120,26 @@ double serverRunSeconds(const Constants& c, Step steps) {
 std::string_view serverLimit(const Scenario&, const Constants& c) {
     if (c.servers > 1 && (!serverFormIsExact(c) || c.compressedBytes > 0))
         return serverContention;
-    return c.overlap ? "The formula does not cover communication overlap for parameter servers."
-                     : "";
+    return c.overlap
+        ? translatable("The formula does not cover communication overlap for parameter servers.")
+        : "";
 }
 
 std::string_view asyncServerAssumption(const Constants& c) {
     if (pushesMeet(c))
-        return "The formula ignores simultaneous pushes to several servers, so an epoch can take "
-               "25 % longer than predicted.";
+        return translatable(
+            "The formula ignores simultaneous pushes to several servers, so an epoch can take "
+            "25 % longer than predicted.");
     if (!workersDiffer(c))
         return {};
     if (c.sharedQuota)
-        return "For workers of different speeds, the formula assumes that pushes do not queue "
-               "at the server.";
-    return serverIsBusy(c) ? "The formula ignores the straggler's time in the server queue, so "
-                             "an epoch often takes 10 % longer than predicted."
-                           : "";
+        return translatable(
+            "For workers of different speeds, the formula assumes that pushes do not queue "
+            "at the server.");
+    return serverIsBusy(c)
+        ? translatable("The formula ignores the straggler's time in the server queue, so "
+                       "an epoch often takes 10 % longer than predicted.")
+        : "";
 }
 
 std::string_view asyncServerLimit(const Scenario& scenario, const Constants& c) {
@@ -139,7 +148,8 @@ std::string_view asyncServerLimit(const Scenario& scenario, const Constants& c) 
     const double startUp = 3 * c.workers * c.modelBytes / c.bandwidth;
     if (!isNegligible(
             startUp / static_cast<double>(c.stepsPerEpoch), scenario.architecture.kind, c))
-        return "The formula assumes a steady state, but these epochs are too short for that.";
+        return translatable(
+            "The formula assumes a steady state, but these epochs are too short for that.");
     return serverLimit(scenario, c);
 }
 
@@ -180,7 +190,7 @@ bool shardedCoversRacks(const Constants& c) {
 std::string_view hypercubeLimit(const Scenario&, const Constants& c) {
     return powerOf(c) == c.workers
         ? ""
-        : "The formula covers only worker counts that are powers of two.";
+        : translatable("The formula covers only worker counts that are powers of two.");
 }
 
 std::string_view eagerLimit(const Scenario& scenario, const Constants& c) {
@@ -188,31 +198,34 @@ std::string_view eagerLimit(const Scenario& scenario, const Constants& c) {
     if (c.doubling && powerOf(c) != c.workers)
         return hypercubeLimit(scenario, c);
     if (isFederated(settings))
-        return "The formula only approximates rounds of several local steps.";
+        return translatable("The formula only approximates rounds of several local steps.");
     if (settings.modelSyncEveryEpochs > 0)
-        return "The formula does not cover periodic model synchronization.";
+        return translatable("The formula does not cover periodic model synchronization.");
     const Step rounds
         = scenario.training.steps.value_or(scenario.training.epochs * c.stepsPerEpoch);
     if (hasSampleEpochs(scenario) && 0.75 * coverageTolerance * static_cast<double>(rounds) < 1)
-        return "A short run may need one more round for its last samples.";
+        return translatable("A short run may need one more round for its last samples.");
     const int hops = std::bit_width(static_cast<unsigned>(c.workers));
     if (settings.activationS || !isNegligible((hops + 1) * c.latency, settings.kind, c))
-        return "The formula may overestimate the time needed to tell all workers that a round has "
-               "started.";
+        return translatable(
+            "The formula may overestimate the time needed to tell all workers that a round has "
+            "started.");
     return {};
 }
 
 std::string_view gossipAssumption(const Constants& c) {
     return workersDiffer(c) && c.computeVaries
-        ? "Compute times vary. Workers wait only for their neighbours, so h is computed step by "
-          "step from the scenario's times."
+        ? translatable(
+            "Compute times vary. Workers wait only for their neighbours, so h is computed step by "
+            "step from the scenario's times.")
         : "";
 }
 
 std::string_view localSgdAssumption(const Constants& c) {
     if (workersDiffer(c) && c.computeVaries)
-        return "Compute times vary. Delays partly even out between averaging steps, so h is "
-               "computed period by period from the scenario's times.";
+        return translatable(
+            "Compute times vary. Delays partly even out between averaging steps, so h is "
+            "computed period by period from the scenario's times.");
     return ringStragglersAssumption(c);
 }
 

@@ -2,6 +2,7 @@
 #include "engine/theory/formula_table.h"
 
 #include "engine/base/error.h"
+#include "engine/base/phrase.h"
 #include "engine/theory/coverage.h"
 #include "engine/theory/family_rules.h"
 #include "engine/theory/model_parallel.h"
@@ -20,12 +21,12 @@ Corrected peerShards(const Constants& c) {
     if (c.workers > 1) {
         const double phase = (c.workers - 1) * c.modelBytes / (c.workers * c.bandwidth);
         sum.add(Part::Communication, "K (w-1) W/(w B)",
-               "reduce-scatter: each chunk goes to the worker that sums it", phase)
+               translatable("reduce-scatter: each chunk goes to the worker that sums it"), phase)
             .describe(TermRole::Messages, c.workers - 1, c.bandwidth);
         sum.add(Part::Communication, "K (w-1) W/(w B)",
-               "allgather: each worker sends its summed chunk to all others", phase)
+               translatable("allgather: each worker sends its summed chunk to all others"), phase)
             .describe(TermRole::Messages, c.workers - 1, c.bandwidth);
-        sum.add(Part::Latency, "2 K alpha", "one latency per phase", 2 * c.latency)
+        sum.add(Part::Latency, "2 K alpha", translatable("one latency per phase"), 2 * c.latency)
             .describe(TermRole::Latency, 2);
         addOverlap(sum, ArchitectureKind::P2pSharded, c,
             (static_cast<double>(c.buckets.size()) - 1) * 2 * c.latency);
@@ -39,21 +40,23 @@ void addFolds(Sum& sum, const Constants& c) {
     if (powerOf(c) == c.workers)
         return;
     sum.add(Part::Communication, "2 K W/B",
-           "w is not a power of two, so each extra worker sends its gradient to a partner and "
-           "receives the sum",
+           translatable(
+               "w is not a power of two, so each extra worker sends its gradient to a partner and "
+               "receives the sum"),
            2 * c.modelBytes / c.bandwidth)
         .describe(TermRole::Hops, 2, c.bandwidth);
-    sum.add(Part::Latency, "2 K alpha", "one latency per phase", 2 * c.latency);
+    sum.add(Part::Latency, "2 K alpha", translatable("one latency per phase"), 2 * c.latency);
 }
 
 Corrected recursiveDoubling(const Constants& c) {
     Sum sum(c);
     if (const int exchanges = std::countr_zero(static_cast<unsigned>(powerOf(c)))) {
         sum.add(Part::Communication, "K log2(w) W/B",
-               "in each hop, pairs of workers exchange full-size partial sums",
+               translatable("in each hop, pairs of workers exchange full-size partial sums"),
                exchanges * c.modelBytes / c.bandwidth)
             .describe(TermRole::Hops, exchanges, c.bandwidth);
-        sum.add(Part::Latency, "K log2(w) alpha", "one latency per hop", exchanges * c.latency);
+        sum.add(Part::Latency, "K log2(w) alpha", translatable("one latency per hop"),
+            exchanges * c.latency);
         addFolds(sum, c);
     }
     addLateness(sum, c);
@@ -65,11 +68,11 @@ Corrected halvingDoubling(const Constants& c) {
     if (const int exchanges = std::countr_zero(static_cast<unsigned>(powerOf(c)))) {
         const double power = powerOf(c);
         sum.add(Part::Communication, "2 K (w-1) W/(w B)",
-               "reduce-scatter by recursive halving, then allgather by doubling",
+               translatable("reduce-scatter by recursive halving, then allgather by doubling"),
                2 * (power - 1) * c.modelBytes / (power * c.bandwidth))
             .describe(TermRole::Hops, 2 * exchanges, c.bandwidth);
-        sum.add(
-            Part::Latency, "2 K log2(w) alpha", "one latency per hop", 2 * exchanges * c.latency);
+        sum.add(Part::Latency, "2 K log2(w) alpha", translatable("one latency per hop"),
+            2 * exchanges * c.latency);
         addFolds(sum, c);
     }
     addLateness(sum, c);
@@ -104,8 +107,9 @@ constexpr auto withoutOptimizerState = [](const Constants& c) {
 constexpr auto neverExact = [](const Constants&) { return false; };
 constexpr auto isFullHypercube
     = [](const Constants& c) { return c.racks == 1 && foldMessages(c) == 0; };
-constexpr const char* steadyStateOnly = "arXiv 1909.02061 has no equation for this architecture. "
-                                        "Ringside's formula describes the steady state.";
+constexpr const char* steadyStateOnly
+    = translatable("arXiv 1909.02061 has no equation for this architecture. "
+                   "Ringside's formula describes the steady state.");
 
 template <ArchitectureKind kind>
 constexpr Formulas eagerFormulas{
@@ -142,16 +146,17 @@ constexpr Formulas formulaRows[]{
         .kind = ArchitectureKind::Ps,
         .corrected = parameterServer,
         .printed = printedServer,
-        .printedFlaw
-        = "Eq. 10 of arXiv 1909.02061 counts only 1/w of the gradient, but each of the w "
-          "workers pushes its whole gradient. We assume that Eqs. 9 and 10 give the time per "
-          "step.",
+        .printedFlaw = translatable(
+            "Eq. 10 of arXiv 1909.02061 counts only 1/w of the gradient, but each of the w "
+            "workers pushes its whole gradient. We assume that Eqs. 9 and 10 give the time per "
+            "step."),
         .bytesPerStep = sentGradientBytes,
         .chunks = chunkPerServer,
         .memory = withoutOptimizerState,
         .overlapped = overlappedPush,
-        .bucketNote = "Only the gradient push overlaps computation. The formula can be off by the "
-                      "transfer time of one or two packets.",
+        .bucketNote
+        = translatable("Only the gradient push overlaps computation. The formula can be off by the "
+                       "transfer time of one or two packets."),
         .notes = serverNotes,
         .assumption = serverAssumption,
         .isExact = serverRunIsExact,
@@ -162,9 +167,9 @@ constexpr Formulas formulaRows[]{
         .kind = ArchitectureKind::P2p,
         .corrected = peerToPeer,
         .printed = printedPeerToPeer,
-        .printedFlaw
-        = "Eqs. 16-18 of arXiv 1909.02061 describe an exchange of chunks (p2p-sharded). Here, each "
-          "worker sends its full gradient to all others.",
+        .printedFlaw = translatable("Eqs. 16-18 of arXiv 1909.02061 describe an exchange of chunks "
+                                    "(p2p-sharded). Here, each "
+                                    "worker sends its full gradient to all others."),
         .bytesPerStep = [](const Constants& c) { return (c.workers - 1) * sentGradientBytes(c); },
         .chunks = unchunked,
         .bucketSeconds
@@ -176,8 +181,8 @@ constexpr Formulas formulaRows[]{
         .kind = ArchitectureKind::P2pSharded,
         .corrected = peerShards,
         .printed = printedPeerToPeer,
-        .printedFlaw
-        = "Eqs. 16-18 of arXiv 1909.02061 describe this architecture. They omit only the latency.",
+        .printedFlaw = translatable("Eqs. 16-18 of arXiv 1909.02061 describe this architecture. "
+                                    "They omit only the latency."),
         .bucketSeconds =
             [](const Constants& c, double bytes) {
                 return 2 * ((c.workers - 1) * bytes / (c.workers * c.bandwidth) + c.latency);
@@ -187,9 +192,9 @@ constexpr Formulas formulaRows[]{
         .kind = ArchitectureKind::Ring,
         .corrected = ring,
         .printed = printedRing,
-        .printedFlaw
-        = "In arXiv 1909.02061, Eq. 21 counts one allreduce per epoch, but training needs one "
-          "per step.",
+        .printedFlaw = translatable(
+            "In arXiv 1909.02061, Eq. 21 counts one allreduce per epoch, but training needs one "
+            "per step."),
         .bytesPerStep =
             [](const Constants& c) {
                 return c.compressedBytes > 0 ? (c.workers - 1) * c.compressedBytes
@@ -220,8 +225,9 @@ constexpr Formulas formulaRows[]{
         .notes =
             [](const Constants& c) {
                 return noteIf(foldMessages(c) > 0,
-                    "The worker count is not a power of two. Traffic is shown for the busiest "
-                    "worker, and the formula can be off by 25 %.");
+                    translatable(
+                        "The worker count is not a power of two. Traffic is shown for the busiest "
+                        "worker, and the formula can be off by 25 %."));
             },
         .isExact = isFullHypercube,
         .limit = hypercubeLimit,
@@ -239,8 +245,9 @@ constexpr Formulas formulaRows[]{
         .notes =
             [](const Constants& c) {
                 return noteIf(foldMessages(c) > 0,
-                    "The worker count is not a power of two. Traffic is shown for the busiest "
-                    "worker, and the first step takes slightly longer than predicted.");
+                    translatable(
+                        "The worker count is not a power of two. Traffic is shown for the busiest "
+                        "worker, and the first step takes slightly longer than predicted."));
             },
         .isExact = isFullHypercube,
         .limit = hypercubeLimit,
@@ -257,14 +264,16 @@ constexpr Formulas formulaRows[]{
         .notes =
             [](const Constants& c) {
                 return noteIf(c.workers > 2 && c.racks == 1,
-                    "The formula is accurate to about 20 %. It is exact when latency dominates, "
-                    "the worker "
-                    "count is a power of two, and each tree sends one chunk.");
+                    translatable("The formula is accurate to about 20 %. It is exact when latency "
+                                 "dominates, "
+                                 "the worker "
+                                 "count is a power of two, and each tree sends one chunk."));
             },
         .isExact = neverExact, // workers do not end a step together
         .limit = [](const Scenario&, const Constants& c) -> std::string_view {
-            return c.workers > 1 ? "The formula does not cover contention between the two trees."
-                                 : "";
+            return c.workers > 1
+                ? translatable("The formula does not cover contention between the two trees.")
+                : "";
         },
     },
     {
@@ -326,7 +335,7 @@ const Formulas& formulasOf(ArchitectureKind kind, const Constants& constants) {
 const Formulas& formulasOf(ArchitectureKind kind) {
     const auto* const row = std::ranges::find(formulaRows, kind, &Formulas::kind);
     if (row == std::end(formulaRows))
-        throw Error("formula_table.cpp lacks this architecture");
+        throw Error(translatable("formula_table.cpp lacks this architecture"));
     return *row;
 }
 

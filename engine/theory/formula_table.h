@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/base/phrase.h"
 #include "engine/theory/equations.h"
 
 #include <string_view>
@@ -18,7 +19,8 @@ struct Formulas {
     ArchitectureKind kind;
     Of<Corrected> corrected;
     Of<Printed> printed = nullptr; ///< the equation of arXiv 1909.02061
-    const char* printedFlaw = "We know of no equation for this architecture in arXiv 1909.02061.";
+    const char* printedFlaw
+        = translatable("We know of no equation for this architecture in arXiv 1909.02061.");
 
     Of<double> bytesPerStep = allreduceBytes; ///< sent by the busiest worker
     Of<int> chunks = [](const Constants& c) { return c.workers; }; ///< equal parts of a gradient
@@ -28,8 +30,9 @@ struct Formulas {
     /// Duration of the collective of one gradient bucket.
     double (*bucketSeconds)(const Constants&, double bytes) = ringAllreduceSeconds;
     Of<Overlapped> overlapped = nullptr; ///< default: the buckets' collectives run in turn
-    const char* bucketNote = "The time h saved by overlap depends on when each gradient bucket is "
-                             "ready. The published equations have no overlap term.";
+    const char* bucketNote
+        = translatable("The time h saved by overlap depends on when each gradient bucket is "
+                       "ready. The published equations have no overlap term.");
 
     Of<Notes> notes = nullptr;
     Of<std::string_view> assumption = commonStepAssumption; ///< about unequal workers; may be empty

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/theory/model_parallel.h"
 
+#include "engine/base/phrase.h"
 #include "engine/theory/equations.h"
 #include "engine/theory/stage_costs.h"
 #include "engine/theory/sum.h"
@@ -167,27 +168,29 @@ void addComputeTerms(Sum& sum, const Constants& c, const SplitStep& step) {
     const double mean = share * c.computeSeconds + recomputed;
     const double busiest = grid.microbatches * maxOver(step.costs.stages, passesOf);
     sum.add(Part::Compute, "K t_c/(p t)",
-        "the p stages and t tensor ranks of a replica share the computation of each batch",
+        translatable(
+            "the p stages and t tensor ranks of a replica share the computation of each batch"),
         share * c.computeSeconds);
     if (recomputed > 0)
-        sum.add(Part::Compute, "K t_r", "forward passes that are repeated to save memory",
-               recomputed)
+        sum.add(Part::Compute, "K t_r",
+               translatable("forward passes that are repeated to save memory"), recomputed)
             .describe(TermRole::Recomputation);
     if (busiest > mean + rounding)
         sum.add(Part::Wait, "K (t_max - t_c/(p t))",
-               "the model is split unevenly, and the busiest worker computes for t_max per step",
+               translatable("the model is split unevenly, and the busiest worker computes for "
+                            "t_max per step"),
                busiest - mean)
             .describe(TermRole::UnevenSplit);
     const bool textbook
         = stageImbalance(step.costs.stages) <= rounding && weightGradientExcess(step) <= rounding;
     if (grid.stages > 1)
         sum.add(Part::Wait, textbook ? bubbleSymbol(grid) : "K t_idle",
-               "pipeline bubble: stages are idle while the pipeline fills and drains",
+               translatable("pipeline bubble: stages are idle while the pipeline fills and drains"),
                step.compute - busiest)
             .describe(TermRole::Bubble, textbook && grid.virtualStages == 1 ? grid.stages - 1 : 1);
     if (workersDiffer(c))
         sum.add(Part::Wait, "K (E[max t_c] - t_c)/(p t)",
-            "waiting for the slowest worker of each step",
+            translatable("waiting for the slowest worker of each step"),
             share * (slowestSeconds(c) - c.computeSeconds));
 }
 
@@ -198,15 +201,18 @@ void addStageMessageTerms(Sum& sum, const SplitStep& step) {
     if (grid.virtualStages > 1)
         count = "2 K (p v - 1)";
     sum.add(Part::Communication, count + " A/B",
-           "activations and their gradients, A bytes each, cross between stages on the critical "
-           "path",
+           translatable("activations and their gradients, A bytes each, cross between stages on "
+                        "the critical "
+                        "path"),
            step.messages.transfer)
         .describe(TermRole::Hops, step.criticalMessages, step.bandwidth);
-    sum.add(Part::Latency, count + " alpha", "one latency per hop", step.messages.latency);
+    sum.add(Part::Latency, count + " alpha", translatable("one latency per hop"),
+        step.messages.latency);
     if (step.queueing > 0)
         sum.add(Part::Communication,
                gpipe ? "K (m-1) (max(0, A/B - t_F) + max(0, A/B - t_B))" : "K t_q",
-               "micro-batches queue for a link that is slower than the stages", step.queueing)
+               translatable("micro-batches queue for a link that is slower than the stages"),
+               step.queueing)
             .describe(TermRole::Queueing);
 }
 
@@ -216,32 +222,36 @@ void addAllreduceTerms(Sum& sum, const SplitStep& step) {
     const double replicaHops = 2.0 * (grid.replicas - 1);
     if (grid.tensorRanks > 1 && (grid.stages > 1 || first.recompute > 0)) {
         sum.add(Part::Communication, "K t_ar",
-               "tensor allreduces lengthen the passes on the critical path", step.tensorAllreduces)
+               translatable("tensor allreduces lengthen the passes on the critical path"),
+               step.tensorAllreduces)
             .describe(TermRole::TensorAllreduces);
     } else if (grid.tensorRanks > 1) {
         NetworkTime all = first.forwardAllreduces;
         all += first.backwardAllreduces;
         const std::string count = grid.microbatches > 1 ? "2 K m (L-1) (t-1)" : "2 K (L-1) (t-1)";
         sum.add(Part::Communication, count + " A/(t B)",
-               "the L layers need L-1 ring allreduces of activations or their gradients, A bytes "
-               "on "
-               "average",
+               translatable("the L layers need L-1 ring allreduces of activations or their "
+                            "gradients, A bytes "
+                            "on "
+                            "average"),
                grid.microbatches * all.transfer)
             .describe(TermRole::Hops, first.messages - replicaHops, step.bandwidth);
-        sum.add(Part::Latency, count + " alpha", "one latency per hop",
+        sum.add(Part::Latency, count + " alpha", translatable("one latency per hop"),
             grid.microbatches * all.latency);
     }
     if (grid.replicas == 1)
         return;
     sum.add(Part::Communication, "2 K (d-1) W_1/(d B)",
-           "ring allreduce of the first worker's gradient (W_1 bytes) among the d replicas",
+           translatable(
+               "ring allreduce of the first worker's gradient (W_1 bytes) among the d replicas"),
            first.replicaAllreduce.transfer)
         .describe(TermRole::Hops, replicaHops, step.bandwidth);
-    sum.add(
-        Part::Latency, "2 K (d-1) alpha", "one latency per hop", first.replicaAllreduce.latency);
+    sum.add(Part::Latency, "2 K (d-1) alpha", translatable("one latency per hop"),
+        first.replicaAllreduce.latency);
     if (step.laterAllreduce > 0)
         sum.add(Part::Communication, "K h",
-            "a later stage has more parameters, and its allreduce delays the next step by time h",
+            translatable("a later stage has more parameters, and its allreduce delays the next "
+                         "step by time h"),
             step.laterAllreduce);
 }
 
@@ -264,21 +274,27 @@ std::vector<Omission> pipelineOmissions(const SplitStep& step) {
     const bool sharesLinks = grid.tensorRanks > 1 || grid.replicas > 1;
     return {
         {gpipe ? 0 : grid.microbatches * stageImbalance(stages),
-            "The formula of this pipeline schedule does not cover stages of unequal length."},
+            translatable(
+                "The formula of this pipeline schedule does not cover stages of unequal length.")},
         {grid.stages * weightGradientExcess(step),
-            "The ZB-H1 formula does not cover weight gradients that take longer than the forward "
-            "pass or the input gradient."},
+            translatable("The ZB-H1 formula does not cover weight gradients that take longer than "
+                         "the forward "
+                         "pass or the input gradient.")},
         {plain ? transfers : 0,
-            "The 1F1B formula is a lower bound, because activations and gradients compete for the "
-            "same links."},
+            translatable("The 1F1B formula is a lower bound, because activations and gradients "
+                         "compete for the "
+                         "same links.")},
         {plain ? step.criticalMessages * maxOver(stages, latencyOf) - step.messages.latency : 0,
-            "The 1F1B formula does not cover different latencies between the stages."},
+            translatable(
+                "The 1F1B formula does not cover different latencies between the stages.")},
         {gpipe || plain ? 0 : transfers + latencies,
-            "The formula of this pipeline schedule only estimates the time of messages between "
-            "stages."},
+            translatable(
+                "The formula of this pipeline schedule only estimates the time of messages between "
+                "stages.")},
         {sharesLinks ? transfers + step.laterAllreduce : 0,
-            "The formula does not cover allreduces that overlap the messages and passes of other "
-            "stages."},
+            translatable("The formula does not cover allreduces that overlap the messages and "
+                         "passes of other "
+                         "stages.")},
     };
 }
 
@@ -316,30 +332,32 @@ std::vector<std::string> modelParallelNotes(const Constants& c) {
     if (!c.partition)
         return notes;
     if (c.partition->grid().stages > 1)
-        notes.emplace_back(
+        notes.emplace_back(translatable(
             "A step has m micro-batches, and each worker has v virtual stages. A stage's time per "
             "micro-batch is t_F forward and t_B = t_I + t_W backward, for the input and weight "
-            "gradients.");
+            "gradients."));
     if (stageCosts(c).crossesRacks)
-        notes.emplace_back("For messages between racks, B and alpha are the inter-rack bandwidth "
-                           "per worker and the inter-rack latency. A shared uplink is divided "
-                           "among the workers that cross it together.");
+        notes.emplace_back(
+            translatable("For messages between racks, B and alpha are the inter-rack bandwidth "
+                         "per worker and the inter-rack latency. A shared uplink is divided "
+                         "among the workers that cross it together."));
     return notes;
 }
 
 std::string_view modelParallelLimit(const Constants& c, double tolerance) {
     if (!c.partition)
-        return "The formula needs a valid split of the model.";
+        return translatable("The formula needs a valid split of the model.");
     const SplitStep step(c, 0);
     if (!step.costs.uniformLinks)
-        return "The formula does not cover groups of workers that are spread unevenly over racks.";
+        return translatable(
+            "The formula does not cover groups of workers that are spread unevenly over racks.");
     std::vector<Omission> omissions;
     if (step.grid.stages > 1)
         omissions = pipelineOmissions(step);
     const SplitStep smallest(c, step.grid.tensorRanks - 1);
     omissions.push_back({std::abs(step.seconds() - smallest.seconds())
             + sumOver(step.passes, &StageCost::roundingSeconds),
-        "The formula does not cover shards or chunks of unequal size."});
+        translatable("The formula does not cover shards or chunks of unequal size.")});
     double seconds = 0;
     for (const Omission& omission : omissions)
         seconds += omission.seconds;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/theory/order_statistics.h"
 
+#include "engine/base/phrase.h"
 #include "engine/scenario/adaptation/worker_count.h"
 #include "engine/scenario/architectures.h"
 #include "engine/scenario/cluster/compute_times.h"
@@ -78,21 +79,26 @@ TriggerTime triggerTime(ArchitectureKind kind, int quorum, const std::vector<dou
     const auto workers = static_cast<double>(ready.size());
     if (triggerOf(kind) == Trigger::First)
         return {ready.front(), 1,
-            "Assumes that all workers start each round together (architecture.barrier_each_round). "
-            "Otherwise, rounds can run only as fast as the workers produce gradients."};
+            translatable(
+                "Assumes that all workers start each round together "
+                "(architecture.barrier_each_round). "
+                "Otherwise, rounds can run only as fast as the workers produce gradients.")};
     if (triggerOf(kind) == Trigger::Drawn)
         return {meanComputeSeconds(ready), (workers + 1) / 2,
-            "Assumes that all workers start each round together (architecture.barrier_each_round). "
-            "Without that barrier, rounds take longer: the worker chosen to start a round may "
-            "still be computing a stale gradient."};
+            translatable(
+                "Assumes that all workers start each round together "
+                "(architecture.barrier_each_round). "
+                "Without that barrier, rounds take longer: the worker chosen to start a round may "
+                "still be computing a stale gradient.")};
     if (triggerOf(kind) == Trigger::Quorum) {
         const auto place
             = static_cast<std::size_t>(std::clamp(quorum, 1, static_cast<int>(workers)));
         return {ready[place - 1], static_cast<double>(place),
-            "Assumes that all workers start each round together "
-            "(architecture.barrier_each_round)."};
+            translatable("Assumes that all workers start each round together "
+                         "(architecture.barrier_each_round).")};
     }
-    return {ready.back(), workers, "A synchronous step waits for the slowest worker."};
+    return {
+        ready.back(), workers, translatable("A synchronous step waits for the slowest worker.")};
 }
 
 } // namespace ringside::theory

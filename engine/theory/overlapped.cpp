@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/base/phrase.h"
 #include "engine/theory/formula_table.h"
 #include "engine/theory/sum.h"
 
@@ -94,13 +95,15 @@ void addOverlap(Sum& sum, ArchitectureKind kind, const Constants& c, double extr
         return;
     if (constexpr double rounding = 1e-13; extraLatency > rounding)
         sum.add(Part::Latency, "K (G-1) n alpha",
-            "each of the G buckets needs its own collective operation, which pays the latency n "
-            "times",
+            translatable("each of the G buckets needs its own collective operation, which pays the "
+                         "latency n "
+                         "times"),
             extraLatency);
     sum.add(Part::Communication, "-K h",
            c.buckets.empty()
-               ? "overlapping communication with both passes saves time h per step"
-               : "overlapping communication with the backward pass saves time h per step",
+               ? translatable("overlapping communication with both passes saves time h per step")
+               : translatable(
+                   "overlapping communication with the backward pass saves time h per step"),
            -overlapped(kind, c).hidden)
         .describe(TermRole::Overlap);
 }

@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/base/phrase.h"
 #include "engine/scenario/architectures.h"
 #include "engine/scenario/partition/model_partition.h"
 #include "engine/theory/formula_table.h"
@@ -22,22 +23,24 @@ Notes notesOf(const Formulas& formulas, const Constants& c) {
     Notes notes = formulas.notes ? formulas.notes(c) : Notes();
     notes.emplace(notes.begin(), formulas.printedFlaw);
     if (c.accumulationSteps > 1)
-        notes.emplace_back("With gradient accumulation, t_c in the formula is the compute time of "
-                           "all batches of a step.");
+        notes.emplace_back(
+            translatable("With gradient accumulation, t_c in the formula is the compute time of "
+                         "all batches of a step."));
     if (!c.buckets.empty())
         notes.emplace_back(formulas.bucketNote);
     if (overlapsSteps(formulas.kind, c) && hasServers(formulas.kind))
-        notes.emplace_back("The time h saved by overlap assumes that layers are sent in the order "
-                           "of the backward pass.");
-    else if (overlapsSteps(formulas.kind, c))
         notes.emplace_back(
+            translatable("The time h saved by overlap assumes that layers are sent in the order "
+                         "of the backward pass."));
+    else if (overlapsSteps(formulas.kind, c))
+        notes.emplace_back(translatable(
             "The step time T has no closed form, so Ringside computes it message by "
-            "message for one link. T is exact if all workers and links are identical.");
+            "message for one link. T is exact if all workers and links are identical."));
     if (formulas.assumption && !formulas.assumption(c).empty())
         notes.emplace_back(formulas.assumption(c));
     if (!evenShares(c, formulas.chunks(c)))
-        notes.emplace_back(
-            "The formula assumes equal chunks, but this model's parameters do not divide evenly.");
+        notes.emplace_back(translatable(
+            "The formula assumes equal chunks, but this model's parameters do not divide evenly."));
     notes.insert(notes.end(), c.caveats.begin(), c.caveats.end());
     return notes;
 }

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Exchanges over links that are not equally fast, and in pieces up and down trees.
+#include "engine/base/phrase.h"
 #include "engine/scenario/cluster/allreduce_table.h"
 #include "engine/scenario/cluster/double_tree.h"
 #include "engine/theory/equations.h"
@@ -37,19 +38,21 @@ void addRingOfRacks(Sum& sum, const Constants& c, const Hops& hops) {
     if (busy >= transfer + latency) {
         const bool between = busy == hops.bytes / c.farBandwidth;
         sum.add(Part::Communication, hops.count + ' ' + hops.size + (between ? "/B'" : "/B"),
-               between ? "the links between racks (bandwidth B') are the bottleneck for every chunk"
-                       : "the links within racks are the bottleneck for every chunk",
+               between ? translatable(
+                   "the links between racks (bandwidth B') are the bottleneck for every chunk")
+                       : translatable("the links within racks are the bottleneck for every chunk"),
                hops.perStep * busy)
             .describe(TermRole::Messages, hops.perStep, between ? c.farBandwidth : c.bandwidth);
         return;
     }
     sum.add(Part::Communication,
         hops.count + " ((1-R/w) " + hops.size + "/B + (R/w) " + hops.size + "/B')",
-        "transfer time of all hops; R of the ring's w links connect racks, with bandwidth B' and "
-        "latency alpha'",
+        translatable("transfer time of all hops; R of the ring's w links connect racks, with "
+                     "bandwidth B' and "
+                     "latency alpha'"),
         hops.perStep * transfer);
-    sum.add(Part::Latency, hops.count + " ((1-R/w) alpha + (R/w) alpha')", "one latency per hop",
-        hops.perStep * latency);
+    sum.add(Part::Latency, hops.count + " ((1-R/w) alpha + (R/w) alpha')",
+        translatable("one latency per hop"), hops.perStep * latency);
 }
 
 double hierarchicalSeconds(const Constants& c, double bufferBytes) {
@@ -67,19 +70,21 @@ Corrected hierarchical(const Constants& c) {
     const double inside = 2.0 * (rackSize - 1), between = 2.0 * (c.racks - 1);
     if (inside > 0) {
         sum.add(Part::Communication, "2 K (g-1) W/(g B)",
-               "reduce-scatter and allgather within each rack of g workers",
+               translatable("reduce-scatter and allgather within each rack of g workers"),
                inside * c.modelBytes / (rackSize * c.bandwidth))
             .describe(TermRole::Hops, inside, c.bandwidth);
-        sum.add(Part::Latency, "2 K (g-1) alpha", "one latency per hop", inside * c.latency);
+        sum.add(Part::Latency, "2 K (g-1) alpha", translatable("one latency per hop"),
+            inside * c.latency);
     }
     if (between > 0) {
         sum.add(Part::Communication, "2 K (R-1) W/(w B')",
-               "allreduce of each worker's chunk across the R racks; B' is the inter-rack "
-               "bandwidth "
-               "per worker",
+               translatable(
+                   "allreduce of each worker's chunk across the R racks; B' is the inter-rack "
+                   "bandwidth "
+                   "per worker"),
                between * c.modelBytes / (c.workers * c.farBandwidth))
             .describe(TermRole::Hops, between, c.farBandwidth);
-        sum.add(Part::Latency, "2 K (R-1) alpha'", "one inter-rack latency per hop",
+        sum.add(Part::Latency, "2 K (R-1) alpha'", translatable("one inter-rack latency per hop"),
             between * c.farLatency);
     }
     addOverlap(sum, ArchitectureKind::Hierarchical, c,
@@ -96,15 +101,17 @@ void addTreesOfRacks(Sum& sum, const Constants& c) {
     const int chain = c.workers / c.racks - 1;
     const double piece = c.modelBytes / 2 / piecesOf(c.modelBytes / 2, c.pieceBytes);
     sum.add(Part::Communication, "K max(min(R/2, 2) W/B', min(g-1, 2) W/B)",
-        "the busiest link limits the trees between the R racks or the chain of g workers in each",
+        translatable("the busiest link limits the trees between the R racks or the chain of g "
+                     "workers in each"),
         c.modelBytes
             * std::max(
                 std::min(c.racks, 4) / (2 * c.farBandwidth), std::min(chain, 2) / c.bandwidth));
     sum.add(Part::Communication, "K (max(3 log2(R) - 5, 0)/B' + 2 (g-1)/B) W/(2 n)",
-        "pipeline fill: the first of n chunks crosses the whole tree",
+        translatable("pipeline fill: the first of n chunks crosses the whole tree"),
         piece * (std::max(3 * levels - 5, 0) / c.farBandwidth + 2 * chain / c.bandwidth));
     sum.add(Part::Latency, "2 K (log2(R) alpha' + (g-1) alpha)",
-        "one latency per tree level, up and down", 2 * (levels * c.farLatency + chain * c.latency));
+        translatable("one latency per tree level, up and down"),
+        2 * (levels * c.farLatency + chain * c.latency));
 }
 
 } // namespace
@@ -121,15 +128,15 @@ Corrected doubleTree(const Constants& c) {
         const char* const symbols[]{"K W/B", "3/2 K W/B", "2 K W/B"}; // of 2, 3 and more workers
         const int most = std::min(c.workers, 4); // halves through the busiest link
         sum.add(Part::Communication, symbols[most - 2],
-               "both trees reduce and broadcast over the same link",
+               translatable("both trees reduce and broadcast over the same link"),
                most * c.modelBytes / (2 * c.bandwidth))
             .describe(TermRole::Messages, most, c.bandwidth);
         if (c.workers > 2)
             sum.add(Part::Communication, "K (3 log2(w) - 5) W/(2 n B)",
-                "pipeline fill: the first of n chunks crosses the whole tree",
+                translatable("pipeline fill: the first of n chunks crosses the whole tree"),
                 (3 * levels - 5) * c.modelBytes / (2 * pieces * c.bandwidth));
-        sum.add(Part::Latency, "2 K log2(w) alpha", "one latency per tree level, up and down",
-            2 * levels * c.latency);
+        sum.add(Part::Latency, "2 K log2(w) alpha",
+            translatable("one latency per tree level, up and down"), 2 * levels * c.latency);
     }
     addLateness(sum, c);
     return sum.take();

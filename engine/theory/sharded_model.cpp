@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/base/phrase.h"
 #include "engine/theory/equations.h"
 #include "engine/theory/sum.h"
 
@@ -159,26 +160,31 @@ void addShardedCollectives(Sum& sum, const Constants& c) {
     const double whole = (c.workers - 1) * c.modelBytes / (c.workers * c.bandwidth);
     const bool perBatch = forwardGathers(c) > 1;
     const std::string count = perBatch ? "K k" : "K";
-    const std::string batches = perBatch ? ", for each of the k accumulated batches" : "";
+    const std::string batches
+        = perBatch ? translatable(", for each of the k accumulated batches") : "";
     sum.add(Part::Communication, count + " (w-1) W/(w B)",
-           c.zeroStage == 3 ? "forward pass: allgather of each FSDP unit's weights" + batches
-                            : "after the update: allgather of each unit's weights",
+           c.zeroStage == 3
+               ? translatable("forward pass: allgather of each FSDP unit's weights") + batches
+               : translatable("after the update: allgather of each unit's weights"),
            forwardGathers(c) * whole)
         .describe(TermRole::Messages, forwardGathers(c) * (c.workers - 1), c.bandwidth);
     if (c.reshards && c.units.size() > 1)
         sum.add(Part::Communication, count + " (1-f) (w-1) W/(w B)",
-               "backward pass: weights are gathered again, except those of the last FSDP unit "
-               "(fraction f of the model)"
+               translatable(
+                   "backward pass: weights are gathered again, except those of the last FSDP unit "
+                   "(fraction f of the model)")
                    + batches,
                backwardGathers(c) * whole)
             .describe(TermRole::Messages, (perBatch ? forwardGathers(c) : 1) * (c.workers - 1),
                 c.bandwidth);
-    sum.add(Part::Communication, "K (w-1) W/(w B)", "reduce-scatter of the gradient", whole)
+    sum.add(Part::Communication, "K (w-1) W/(w B)", translatable("reduce-scatter of the gradient"),
+           whole)
         .describe(TermRole::Messages, c.workers - 1, c.bandwidth);
     const char* const latencies[2][2]{{"2 K G (w-1) alpha", "K (3 G - 1) (w-1) alpha"},
         {"K (k+1) G (w-1) alpha", "K (k (2 G - 1) + G) (w-1) alpha"}};
     sum.add(Part::Latency, latencies[perBatch ? 1 : 0][c.reshards ? 1 : 0],
-           "one latency per hop for each of the G FSDP units", shardedMessages(c) * c.latency)
+           translatable("one latency per hop for each of the G FSDP units"),
+           shardedMessages(c) * c.latency)
         .describe(TermRole::Latency, shardedMessages(c));
 }
 
@@ -231,19 +237,21 @@ Corrected shardedModel(const Constants& c) {
     if (exchanges && c.racks > 1) {
         const RingHop hops = allHops(c);
         sum.add(Part::Communication, "K sum (w-1) t_hop",
-            "allgathers and reduce-scatters of all FSDP units; t_hop is the mean transfer time in "
-            "the ring through all racks",
+            translatable("allgathers and reduce-scatters of all FSDP units; t_hop is the mean "
+                         "transfer time in "
+                         "the ring through all racks"),
             hops.transfer);
         if (hops.latency > 0)
             sum.add(Part::Latency, "K sum (w-1) ((1-R/w) alpha + (R/w) alpha')",
-                "one latency per hop", hops.latency);
+                translatable("one latency per hop"), hops.latency);
     } else if (exchanges) {
         addShardedCollectives(sum, c);
     }
     if (exchanges && c.overlap)
         sum.add(Part::Communication, "-K h",
-               "overlapping communication with the forward and backward passes saves time h per "
-               "step",
+               translatable("overlapping communication with the forward and backward passes saves "
+                            "time h per "
+                            "step"),
                -overlappedUnits(c).hidden)
             .describe(TermRole::Overlap);
     addLateness(sum, c);

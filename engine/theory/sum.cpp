@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/theory/sum.h"
 
+#include "engine/base/phrase.h"
 #include "engine/theory/equations.h"
 
 #include <algorithm>
@@ -12,8 +13,8 @@ Sum::Sum(const Constants& constants)
     : Sum(constants.stepsPerEpoch) {
     add(Part::Compute, "K t_c",
         constants.accumulationSteps > 1
-            ? "each worker accumulates the gradients of several mini-batches per step"
-            : "each worker computes one mini-batch per step",
+            ? translatable("each worker accumulates the gradients of several mini-batches per step")
+            : translatable("each worker computes one mini-batch per step"),
         constants.computeSeconds);
 }
 
@@ -59,11 +60,12 @@ void addLateness(Sum& sum, const Constants& c, double hidden) {
     const double late = slowestSeconds(c) - c.computeSeconds;
     if (hidden > 0)
         sum.add(Part::Wait, "K max(0, E[max t_c] - t_c - h)",
-            "waiting for the slowest worker; receiving the other gradients meanwhile saves time h",
+            translatable("waiting for the slowest worker; receiving the other gradients meanwhile "
+                         "saves time h"),
             std::max(0.0, late - hidden));
     else
-        sum.add(Part::Wait, "K (E[max t_c] - t_c)", "waiting for the slowest worker of each step",
-            late);
+        sum.add(Part::Wait, "K (E[max t_c] - t_c)",
+            translatable("waiting for the slowest worker of each step"), late);
 }
 
 } // namespace ringside::theory

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/theory/transformer_step.h"
 
+#include "engine/base/phrase.h"
 #include "engine/scenario/earlier_rules.h"
 #include "engine/scenario/quantity_text.h"
 #include "engine/scenario/transformer/transformer_blocks.h"
@@ -95,24 +96,27 @@ Corrected transformerEpoch(const Constants& c) {
                   sum.add(part, symbol, meaning, seconds).describe(role);
           };
     add(Part::Compute, TermRole::Compute, "K t_c",
-        "the passes and the update, as a mean of the stages", parts.compute);
+        translatable("the passes and the update, as a mean of the stages"), parts.compute);
     add(Part::Compute, TermRole::Recomputation, "K t_r",
-        "forward passes that are repeated to save memory", parts.recomputation);
+        translatable("forward passes that are repeated to save memory"), parts.recomputation);
     const double uneven = c.transformer->step.unevenSplit;
     add(Part::Wait, TermRole::UnevenSplit, "K (t_max - t_c)",
-        "the model is split unevenly, and the busiest worker computes for t_max per step", uneven);
+        translatable(
+            "the model is split unevenly, and the busiest worker computes for t_max per step"),
+        uneven);
     add(Part::Wait, TermRole::Bubble, "K t_idle",
-        "pipeline bubble: stages are idle while the pipeline fills and drains",
+        translatable("pipeline bubble: stages are idle while the pipeline fills and drains"),
         parts.bubble - uneven);
     add(Part::Communication, TermRole::TensorAllreduces, "K t_ar",
-        "tensor allreduces lengthen the passes on the critical path", parts.tensor);
+        translatable("tensor allreduces lengthen the passes on the critical path"), parts.tensor);
     add(Part::Communication, TermRole::StageMessages, "K t_pp",
-        "activations and their gradients cross between stages", parts.pipeline);
+        translatable("activations and their gradients cross between stages"), parts.pipeline);
     add(Part::Communication, TermRole::ReplicaExchange, "K t_dp",
-        "the part of the exchange among the replicas that the passes do not hide", parts.data);
+        translatable("the part of the exchange among the replicas that the passes do not hide"),
+        parts.data);
     if (workersDiffer(c))
         add(Part::Wait, TermRole::Straggler, "K (E[max t_c] - t_c)",
-            "waiting for the slowest worker of each step",
+            translatable("waiting for the slowest worker of each step"),
             (parts.compute + parts.recomputation) * (slowestSeconds(c) / c.computeSeconds - 1));
     return sum.take();
 }
@@ -132,7 +136,7 @@ std::string_view transformerLimit(const Scenario& scenario, const Constants& c) 
     return parts.data + parts.pipeline > mostExposed * parts.total()
             || (costs.grid.tensorRanks > 1 && ratio > mostBesideAllreduces)
             || (costs.zeroStage == 3 && embedding * ratio > coverageTolerance)
-        ? "The formula only estimates how much of the communication the passes hide."
+        ? translatable("The formula only estimates how much of the communication the passes hide.")
         : "";
 }
 
@@ -185,8 +189,10 @@ Scenario withMeasuredStep(Scenario scenario, double seconds, double estimatedSec
         throw ScenarioError("",
             "A measured step of " + timeText(seconds) + " is not plausible: the estimate is "
                 + timeText(estimate)
-                + (seconds < estimate ? ", and the GPUs would exceed their peak FLOP/s" : "")
-                + ". Check the unit, the layout and the global batch.");
+                + (seconds < estimate
+                        ? translatable(", and the GPUs would exceed their peak FLOP/s")
+                        : "")
+                + translatable(". Check the unit, the layout and the global batch."));
     return scenario;
 }
 
@@ -204,8 +210,8 @@ const Formulas& transformerFormulas() {
     static constexpr Formulas formulas{
         .kind = ArchitectureKind::Pipeline,
         .corrected = transformerEpoch,
-        .printedFlaw
-        = "A transformer's times come from efficiencies that were fitted to published runs.",
+        .printedFlaw = translatable(
+            "A transformer's times come from efficiencies that were fitted to published runs."),
         .bytesPerStep = [](const Constants& c) { return c.transformer->bytesPerStep; },
         .chunks = [](const Constants&) { return 1; },
         .messagesPerStep = [](const Constants& c) { return c.transformer->messagesPerStep; },

@@ -2,6 +2,7 @@
 #include "engine/words/catalog_words.h"
 
 #include "engine/advice/layout_text.h"
+#include "engine/base/phrase.h"
 #include "engine/catalog/catalog.h"
 #include "engine/scenario/code/script_trace.h"
 #include "engine/scenario/setting_values.h"
@@ -20,39 +21,38 @@ namespace {
 
 /// Said outside of engine/theory, or put together there; only so that it is collected.
 [[maybe_unused]] constexpr const char* collectedTheory[]{
-    QT_TRANSLATE_NOOP("Theory",
+    translatable(
         "The prediction ignores this run's faults and live changes, so their effect appears as "
         "prediction error."),
-    QT_TRANSLATE_NOOP("Theory",
+    translatable(
         "This calibration has no link measurement, so the prediction uses the scenario's bandwidth "
         "and latency. Run ringside-cli calibrate to measure them."),
-    QT_TRANSLATE_NOOP("Theory", "stated in the scenario"),
-    QT_TRANSLATE_NOOP("Theory",
+    translatable("stated in the scenario"),
+    translatable(
         "The run used shaped links. This time includes its start-up, which the points of Measure "
         "exclude."),
-    QT_TRANSLATE_NOOP("Theory", "The computer was busy, which can look like a slower link."),
-    QT_TRANSLATE_NOOP("Theory",
+    translatable("The computer was busy, which can look like a slower link."),
+    translatable(
         "On one computer, computing and communication use the same cores, so the difference cannot "
         "be split into causes."),
-    QT_TRANSLATE_NOOP(
-        "Theory", "measured on all workers at once before the run began, the slowest of them"),
-    QT_TRANSLATE_NOOP("Theory",
+    translatable("measured on all workers at once before the run began, the slowest of them"),
+    translatable(
         "Each link was measured separately before the run. If workers share CPUs or links, the run "
         "is slower than predicted."),
-    QT_TRANSLATE_NOOP("Theory",
+    translatable(
         "Gradients are compressed but the pulled weights are not, so compression can at most halve "
         "the step time. With several servers the prediction is approximate."),
 };
 
 /// Those with something in them that changes.
 constexpr std::array theoryForms{
-    QT_TRANSLATE_NOOP("Theory",
+    translatable(
         "Servers hold whole tensors, so shards differ in size. The formula gives a bound from the "
         "largest shard, which holds f = %1 % of the weights."),
-    QT_TRANSLATE_NOOP("Theory",
+    translatable(
         "Compressed gradients need an allgather instead of an allreduce, so compression helps only "
         "with fewer than %1 workers."),
-    QT_TRANSLATE_NOOP("Theory", "computing, %1"),
+    translatable("computing, %1"),
 };
 
 QString translated(std::string_view text) {
@@ -131,10 +131,10 @@ QString theoryText(const std::string& english) {
     for (const char* form : theoryForms) {
         const QStringList around = QString::fromUtf8(form).split(QStringLiteral("%1"));
         if (text.startsWith(around[0]) && text.endsWith(around[1]))
-            return QCoreApplication::translate("Theory", form)
+            return QCoreApplication::translate("Engine", form)
                 .arg(text.mid(around[0].size(), text.size() - around[0].size() - around[1].size()));
     }
-    return QCoreApplication::translate("Theory", english.c_str());
+    return QCoreApplication::translate("Engine", english.c_str());
 }
 
 QString architectureListName(ArchitectureKind kind) {

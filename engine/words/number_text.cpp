@@ -14,9 +14,9 @@ namespace ringside {
 
 namespace {
 
-QString counted(const char* words, double value) {
-    return QCoreApplication::translate("UnitText", words, nullptr, int(value));
-}
+struct UnitText {
+    Q_DECLARE_TR_FUNCTIONS(UnitText)
+};
 
 } // namespace
 
@@ -49,6 +49,10 @@ QString countText(std::int64_t count) {
         .toString(qlonglong(count));
 }
 
+QString pluralText(int count, QString singular, QString plural) {
+    return (count == 1 ? singular : plural).replace(QStringLiteral("%n"), QString::number(count));
+}
+
 QString workersText(int workers) {
     return workers == 1 ? QCoreApplication::translate("StatusSentence", "1 worker")
                         : QCoreApplication::translate("StatusSentence", "%1 workers").arg(workers);
@@ -72,20 +76,20 @@ QString unitText(double value, Unit unit) {
     case Unit::BitsPerSecond:
         return readerText(exactText(value, unit));
     case Unit::Samples:
-        return counted(QT_TRANSLATE_N_NOOP("UnitText", "%n sample(s)"), value);
+        return pluralText(int(value), UnitText::tr("%n sample"), UnitText::tr("%n samples"));
     case Unit::Steps:
-        return counted(QT_TRANSLATE_N_NOOP("UnitText", "%n step(s)"), value);
+        return pluralText(int(value), UnitText::tr("%n step"), UnitText::tr("%n steps"));
     case Unit::Epochs:
         if (value != std::floor(value))
             return QCoreApplication::translate("UnitText", "%1 epochs")
                 .arg(readerText(exactText(value, Unit::None)));
-        return counted(QT_TRANSLATE_N_NOOP("UnitText", "%n epoch(s)"), value);
+        return pluralText(int(value), UnitText::tr("%n epoch"), UnitText::tr("%n epochs"));
     case Unit::Rounds:
-        return counted(QT_TRANSLATE_N_NOOP("UnitText", "%n round(s)"), value);
+        return pluralText(int(value), UnitText::tr("%n round"), UnitText::tr("%n rounds"));
     case Unit::Workers:
-        return counted(QT_TRANSLATE_N_NOOP("UnitText", "%n worker(s)"), value);
+        return pluralText(int(value), UnitText::tr("%n worker"), UnitText::tr("%n workers"));
     case Unit::Servers:
-        return counted(QT_TRANSLATE_N_NOOP("UnitText", "%n server(s)"), value);
+        return pluralText(int(value), UnitText::tr("%n server"), UnitText::tr("%n servers"));
     }
     return {};
 }

@@ -19,6 +19,9 @@ QString roughText(double seconds);
 QString bytesText(double bytes);
 /// "13,258": with marks between the thousands, as the reader's language has them.
 QString countText(std::int64_t count);
+/// The pattern that fits, with the count for %n. Qt's plural forms need a translator even for
+/// English, and ringside-cli has none.
+QString pluralText(int count, QString singular, QString plural);
 /// "1 worker", "4 workers".
 QString workersText(int workers);
 /// "100 Mbit/s", "1 Gbit/s".

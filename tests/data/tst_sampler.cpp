@@ -86,7 +86,7 @@ private slots:
             QFAIL("nothing was thrown");
         } catch (const ScenarioError& error) {
             QCOMPARE(error.faults().at(0).path, std::string("training.batch"));
-            QVERIFY(error.faults()[0].sentence.find("99") != std::string::npos);
+            QVERIFY(error.faults()[0].sentence.english().find("99") != std::string::npos);
         }
         Sampler sampler(100, 10, 10, 1);
         QVERIFY_EXCEPTION_THROWN(sampler.batch(0, 10), std::invalid_argument);

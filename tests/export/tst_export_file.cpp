@@ -158,12 +158,14 @@ void ExportFileTest::readsRegularFilesOnly() {
 
 void ExportFileTest::writesOnlyNewRunFilesAsRingside() {
     const std::string path = m_folder->filePath("a.ringside").toStdString();
-    QVERIFY(failureToWrite(path, "{}").find("reserved for run files") != std::string::npos);
+    QVERIFY(
+        failureToWrite(path, "{}").english().find("reserved for run files") != std::string::npos);
     QVERIFY(QDir(m_folder->path()).isEmpty());
     std::string run(100, '\0');
     run.replace(0, 15, "SQLite format 3").replace(68, 4, "Ring");
-    QCOMPARE(failureToWrite(path, run), std::string());
-    QVERIFY(failureToWrite(path, run + "more").find("overwrite a run file") != std::string::npos);
+    QCOMPARE(failureToWrite(path, run).english(), std::string());
+    QVERIFY(failureToWrite(path, run + "more").english().find("overwrite a run file")
+        != std::string::npos);
     QCOMPARE(fileText(path, 1000), run);
 }
 

@@ -24,7 +24,7 @@ private slots:
         for (const PromiseRange& range : report.promises)
             QVERIFY2(range.holds, range.failure.c_str());
         for (const Fault& fault : report.faults)
-            QFAIL((fault.path + ": " + fault.sentence).c_str());
+            QFAIL((fault.path + ": " + fault.sentence).english().c_str());
         QVERIFY(report.promises.size() >= 3);
         QVERIFY2(report.longestRunS < 40, "too long to be watched");
     }

@@ -30,9 +30,10 @@ bool hasNote(const Adaptation& adaptation, Reason note) {
 }
 
 std::string errorText(const Adaptation& adaptation) {
-    return adaptation.errors.empty() ? ""
-                                     : adaptation.errors[0].path + ": "
-            + adaptation.errors[0].sentence + '\n' + scenarioToText(adaptation.scenario, -1);
+    return adaptation.errors.empty()
+        ? ""
+        : adaptation.errors[0].path + ": " + adaptation.errors[0].sentence.english() + '\n'
+            + scenarioToText(adaptation.scenario, -1);
 }
 
 ScenarioRequest edited(const ScenarioRequest& request, const std::string& setting) {

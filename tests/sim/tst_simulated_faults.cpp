@@ -108,7 +108,7 @@ private slots:
             QFAIL("nothing sends letters");
         } catch (const ScenarioError& error) {
             QCOMPARE(error.faults().front().path, std::string("faults[0].message"));
-            QCOMPARE(error.faults().front().sentence,
+            QCOMPARE(error.faults().front().sentence.english(),
                 std::string("must be a message type that ring sends: chunk; got \"letter\""));
         }
     }

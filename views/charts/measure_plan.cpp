@@ -4,6 +4,7 @@
 #include "engine/scenario/sample_count.h"
 #include "engine/shaping/link_check.h"
 #include "engine/shaping/shaping_plan.h"
+#include "engine/words/error_text.h"
 #include "engine/words/number_text.h"
 #include "views/scenario/scenario_name.h"
 
@@ -108,11 +109,11 @@ MeasurePlan measurePlan(const Scenario& setup, const EpochCurves& curves) {
 MeasurePlan checkedOnThisSystem(MeasurePlan plan) {
     try {
         if (const auto error = plan.runs.empty() ? std::nullopt : whyShapingIsUnavailable())
-            return {.omissions = QString::fromUtf8(error->what()),
+            return {.omissions = errorText(*error),
                 .isUnavailable = true,
                 .commands = QString::fromStdString(error->commands())};
     } catch (const Error& error) { // no descriptors or processes are left
-        return {.omissions = QString::fromUtf8(error.what()), .isUnavailable = true};
+        return {.omissions = errorText(error), .isUnavailable = true};
     }
     return plan;
 }

@@ -10,7 +10,7 @@
 #include "engine/scenario/workload.h"
 #include "engine/setup/result_names.h"
 #include "engine/setup/setup_summary.h"
-#include "engine/words/fault_text.h"
+#include "engine/words/error_text.h"
 #include "views/compare/comparison_words.h"
 #include "views/scenario/forecast.h"
 #include "views/scenario/scenario_name.h"
@@ -133,7 +133,7 @@ void Comparison::adaptAll() {
             continue;
         }
         if (!adaptation.errors.empty() && !(variant.origin && runErrors(entry.scenario).empty()))
-            entry.error = faultText(adaptation.errors.front());
+            entry.error = errorText(adaptation.errors.front());
         entry.scenario.notes.clear();
         entry.scenario.name.clear();
         ClusterSettings& cluster = entry.scenario.cluster;

@@ -9,6 +9,7 @@
 #include "engine/scenario/workload.h"
 #include "engine/setup/source_text.h"
 #include "engine/words/catalog_words.h"
+#include "engine/words/error_text.h"
 #include "engine/words/metric_text.h"
 #include "engine/words/number_text.h"
 #include "engine/words/verdict_words.h"
@@ -287,7 +288,7 @@ ExportItem comparisonExport(const RunSet& results) {
         pairs.push_back(comparisonToJson(pair));
     const auto save
         = [table, json = jsonText(pairs.size() == 1 ? pairs[0] : pairs, 2)](const QString& path) {
-              return QString::fromStdString(failureToWrite(path.toStdString(),
+              return errorText(failureToWrite(path.toStdString(),
                   path.endsWith(QLatin1String(".json"), Qt::CaseInsensitive)
                       ? json + '\n'
                       : tableText(table, CsvReader::Spreadsheet).toStdString()));

@@ -9,6 +9,7 @@
 #include "engine/setup/result_names.h"
 #include "engine/setup/scenario_field.h"
 #include "engine/words/catalog_words.h"
+#include "engine/words/error_text.h"
 #include "engine/words/number_text.h"
 #include "views/charts/chart_run.h"
 #include "views/compare/comparison_words.h"
@@ -284,7 +285,7 @@ void VariantBar::usePython(std::size_t index, const QString& path) {
             example.python = code;
             return {example, {}};
         } catch (const Error& error) {
-            return {{}, QString::fromUtf8(error.what())};
+            return {{}, errorText(error)};
         }
     };
     inBackground(this, load, [this, index](const std::pair<Scenario, QString>& loaded) {

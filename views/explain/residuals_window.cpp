@@ -4,6 +4,7 @@
 #include "engine/catalog/catalog.h"
 #include "engine/scenario/schema/scenario_json.h"
 #include "engine/words/catalog_words.h"
+#include "engine/words/error_text.h"
 #include "views/explain/calibration_list.h"
 #include "views/explain/residual_figure.h"
 #include "views/figure/chart_panel.h"
@@ -53,7 +54,7 @@ ReadScenario readScenario(const std::string& path) {
     try {
         return readRunFile(path);
     } catch (const Error& error) {
-        return {std::nullopt, {}, QString::fromUtf8(error.what())};
+        return {std::nullopt, {}, errorText(error)};
     }
 }
 
@@ -86,7 +87,7 @@ Explained explainRuns(const std::string& run, const std::vector<std::string>& ot
         fitCompute(all);
         return {all.front(), {}};
     } catch (const Error& error) {
-        return {std::nullopt, QString::fromUtf8(error.what())};
+        return {std::nullopt, errorText(error)};
     }
 }
 

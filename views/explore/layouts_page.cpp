@@ -8,7 +8,7 @@
 #include "engine/scenario/quantity_text.h"
 #include "engine/scenario/sample_count.h"
 #include "engine/scenario/workload.h"
-#include "engine/words/fault_text.h"
+#include "engine/words/error_text.h"
 #include "engine/words/number_text.h"
 #include "views/charts/chart_catalog.h"
 #include "views/charts/run_results.h"
@@ -55,7 +55,7 @@ QString bestLayoutText(const LayoutReport& report, const LayoutTable& table) {
 QString whyNoLayouts(const LayoutRanking& result) {
     const Scenario& scenario = result.setup.scenario;
     if (!scenario.cluster.gradientBytes)
-        return result.errors.empty() ? QString() : faultText(result.errors.front());
+        return result.errors.empty() ? QString() : errorText(result.errors.front());
     const WorkloadPreset* workload = workloadPresetOf(scenario);
     if (!workload)
         return LayoutsPage::tr(
@@ -159,7 +159,7 @@ QString LayoutsPage::setGlobalBatch(int samples) {
     const ScenarioRequest next = request.withLayout(scenario).withGlobalBatch(samples);
     const Adaptation result = next.adapted();
     if (!result.errors.empty())
-        return faultText(result.errors.front());
+        return errorText(result.errors.front());
     if (globalBatch(result.scenario) != samples)
         return tr("The global batch must be a multiple of this layout's %1 replicas.")
             .arg(replicaCount(scenario));
@@ -252,7 +252,7 @@ void LayoutsPage::search() {
         } catch (const ScenarioError& error) {
             ranking.errors = error.faults();
         } catch (const Error& error) {
-            ranking.errors = {{"", error.what()}};
+            ranking.errors = {{"", errorText(error).toStdString()}};
         }
         job.post([this, ranking] {
             m_ranking = ranking;

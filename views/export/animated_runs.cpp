@@ -93,12 +93,12 @@ void readAnimatedSteps(std::vector<AnimatedRun>& runs, Step first, Step last) {
         return;
     for (AnimatedRun& run : std::span(runs).subspan(1)) {
         if (run.stepEnds.empty())
-            throw FileError(run.file + " has no complete step to animate.");
+            throw FileError(phrase("%1 has no complete step to animate.", {run.file}));
         const Step from = animatedStepAt(run, leader.slices.front().round.begin - leader.origin);
         const Step to = animatedStepAt(
             run, leader.slices.back().round.end - leader.origin - Time::fromPicoseconds(1));
         if (to - from >= maxSteps)
-            throw ScenarioError("--rounds", "spans more than 1000 steps of " + run.file);
+            throw ScenarioError("--rounds", phrase("spans more than 1000 steps of %1", {run.file}));
         readAnimatedSlices(run, from, to);
     }
 }

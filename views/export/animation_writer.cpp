@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/base/error.h"
 #include "engine/base/export_file.h"
+#include "engine/words/error_text.h"
 #include "views/export/stage_animation.h"
 
 #include <QBuffer>
@@ -159,7 +160,7 @@ void replaceWith(const QString& path, const QString& finished) {
 QString faultOf(const QByteArray& said, const QString& path) {
     if (said.contains("No space left on device"))
         return AnimationWriterText::tr("%1 could not be written: %2.")
-            .arg(path, QString::fromStdString(reasonOf(ENOSPC)));
+            .arg(path, errorText(reasonOf(ENOSPC)));
     return AnimationWriterText::tr("ffmpeg could not write the file: %1")
         .arg(QString::fromLocal8Bit(said).trimmed());
 }
@@ -241,7 +242,7 @@ QString savePicture(const QImage& image, const QString& name) {
     QBuffer buffer(&bytes);
     buffer.open(QIODevice::WriteOnly);
     image.save(&buffer, "PNG");
-    return QString::fromStdString(
+    return errorText(
         failureToWrite(name.toStdString(), {bytes.constData(), std::size_t(bytes.size())}));
 }
 
@@ -295,7 +296,7 @@ QString writeSlides(
                 return {};
         }
     }
-    return QString::fromStdString(
+    return errorText(
         failureToWrite(path.toStdString(), {bytes.constData(), std::size_t(bytes.size())}));
 }
 
@@ -322,7 +323,7 @@ QString writeAnimation(
         if (ending == u"gif" || ending == u"mp4")
             return writeFilm(animation, path, ending, progress);
     } catch (const FileError& error) {
-        return QString::fromUtf8(error.what());
+        return errorText(error);
     }
     return AnimationWriterText::tr("%1: the file name must end with .mp4, .gif, .png or .pdf.")
         .arg(path);

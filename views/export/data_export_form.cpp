@@ -8,11 +8,14 @@
 #include "engine/record/record.h"
 #include "engine/scenario/workload.h"
 #include "engine/setup/workload_view.h"
+#include "engine/words/error_json.h"
+#include "engine/words/error_text.h"
 #include "views/figure/figure_export.h"
 #include "views/figure/figure_table_model.h"
 #include "views/widgets/background.h"
 
 #include <QComboBox>
+#include <QCoreApplication>
 #include <QDir>
 #include <QFileInfo>
 #include <QFormLayout>
@@ -104,6 +107,9 @@ TablePreview readTensorPreview(const QString& id, const QString& runFile) {
 QString runExportCommand(
     const QString& cli, const QStringList& arguments, const WritingBox::GoesOn& keepGoing) {
     QProcess process;
+    QProcessEnvironment environment = QProcessEnvironment::systemEnvironment();
+    environment.insert(jsonErrorsVariable, QString::number(QCoreApplication::applicationPid()));
+    process.setProcessEnvironment(environment);
     process.start(cli, arguments);
     if (!process.waitForStarted())
         return cli + QStringLiteral(": ") + process.errorString();
@@ -114,6 +120,8 @@ QString runExportCommand(
     if (cancelled || (process.exitStatus() == QProcess::NormalExit && process.exitCode() == 0))
         return {};
     const QString error = QString::fromUtf8(process.readAllStandardError()).trimmed();
+    if (const auto reported = errorFromJson(error.section(u'\n', -1).toStdString()))
+        return errorText(*reported);
     return error.isEmpty() ? process.errorString() : error;
 }
 
@@ -232,7 +240,7 @@ void DataExportForm::updatePreview() {
                 return readTensorPreview(id, runFile);
             return readTablePreview(id == u"trace" ? "events" : id.toStdString(), runFile);
         } catch (const std::exception& error) {
-            return {{}, QString::fromUtf8(error.what())};
+            return {{}, errorText(error)};
         }
     };
     inBackground(this, read, [this, id, runFile = selectedRunFile()](const TablePreview& preview) {
@@ -274,8 +282,8 @@ void DataExportForm::write(const QString& path) {
     arguments << "--to" << path;
     box().write(path, [cli = m_cli, arguments, path](const WritingBox::GoesOn& keepGoing) {
         // The command does not know which other files are open here.
-        if (const std::string conflict = outputConflict(path.toStdString()); !conflict.empty())
-            return QString::fromStdString(conflict);
+        if (const Phrase conflict = outputConflict(path.toStdString()); !conflict.empty())
+            return errorText(conflict);
         return runExportCommand(cli, arguments, keepGoing);
     });
 }

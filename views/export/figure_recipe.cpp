@@ -7,6 +7,7 @@
 #include "engine/catalog/catalog.h"
 #include "engine/library/library_trash.h"
 #include "engine/scenario/schema/json_text.h"
+#include "engine/words/error_text.h"
 
 #include <QCoreApplication>
 #include <QFile>
@@ -136,7 +137,7 @@ FigureRecipe recipeFromJson(const QJsonObject& json, QString* fault) {
             recipe.choice.requests.faint = curveFromJson(baseline);
     } catch (const ScenarioError& error) {
         if (fault->isEmpty())
-            *fault = QStringLiteral("curves: ") + QString::fromUtf8(error.what());
+            *fault = QStringLiteral("curves: ") + errorText(error);
     }
     const QJsonValue steps = json[QStringLiteral("steps")];
     if (const Step first = steps[0].toInteger(), last = steps[1].toInteger();
@@ -170,11 +171,11 @@ std::vector<FigureRecipe> recipesOf(const QString& runFile, QString* fault) {
         document
             = QJsonDocument::fromJson(QByteArray::fromStdString(jsonText(parseUserJson(text))));
     } catch (const FileError& failure) {
-        *fault = QString::fromUtf8(failure.what());
+        *fault = errorText(failure);
         return {};
     } catch (const ScenarioError& failure) {
         *fault = FigureRecipeText::tr("%1 is not a figure list. %2")
-                     .arg(file.fileName(), QString::fromUtf8(failure.what()));
+                     .arg(file.fileName(), errorText(failure));
         return {};
     }
     if (!document.isArray()) {
@@ -207,11 +208,11 @@ QString keepRecipe(const QString& runFile, const FigureRecipe& recipe) {
     QJsonArray list;
     for (const FigureRecipe& kept : recipes)
         list << recipeToJson(kept);
-    const std::string failure = failureToWrite(recipeFile(runFile).toStdString(),
+    const Phrase failure = failureToWrite(recipeFile(runFile).toStdString(),
         QJsonDocument(list).toJson().toStdString(), Links::Replace);
     return failure.empty() ? QString()
                            : FigureRecipeText::tr("Cannot save the figure's export settings: %1")
-                                 .arg(QString::fromStdString(failure));
+                                 .arg(errorText(failure));
 }
 
 } // namespace ringside

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/export/video_export_form.h"
 
+#include "engine/words/error_text.h"
 #include "views/portable/moment/lens_clock.h"
 #include "views/widgets/background.h"
 
@@ -165,10 +166,8 @@ void VideoExportForm::prepare() {
             if (video.frames() > 0) // within the first step
                 prepared.preview
                     = video.frame(video.frames() / (range.second - range.first + 1) / 2);
-        } catch (const ScenarioError& error) {
-            prepared.error = QString::fromStdString(error.faults().front().sentence);
         } catch (const std::exception& error) {
-            prepared.error = QString::fromUtf8(error.what());
+            prepared.error = errorText(error);
         }
         return prepared;
     };
@@ -246,7 +245,7 @@ void VideoExportForm::write(const QString& path) {
             readAnimatedSteps(runs, first, last);
             readAnimatedResult(runs, false);
         } catch (const std::exception& error) {
-            return QString::fromUtf8(error.what());
+            return errorText(error);
         }
         const StageAnimation video = animationOf(runs, style, look);
         return writeAnimation(video, path, [&](qsizetype frames) {

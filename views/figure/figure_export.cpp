@@ -3,6 +3,7 @@
 
 #include "engine/base/error.h"
 #include "engine/base/export_file.h"
+#include "engine/words/error_text.h"
 #include "views/figure/curve_filter.h"
 #include "views/figure/figure_caption.h"
 #include "views/figure/figure_chart.h"
@@ -565,7 +566,7 @@ QString saveFigure(
             .arg(path,
                 QCoreApplication::translate(
                     "FigureExport", "the image is too large; reduce its size or resolution"));
-    return QString::fromStdString(
+    return errorText(
         failureToWrite(path.toStdString(), {bytes.constData(), std::size_t(bytes.size())}));
 }
 

@@ -64,7 +64,7 @@ struct AnswerBook::Pages {
     QString file;
     std::string text;
 
-    std::string write() {
+    Phrase write() {
         const std::scoped_lock oneAtATime(writing);
         std::unique_lock lock(changing);
         const auto [place, content] = std::pair(file, text);
@@ -120,13 +120,13 @@ void AnswerBook::setStudent(const QString& id, const QString& name, IdChange cha
     const std::string now = plainStudentId(id.toStdString());
     if (before != now) {
         addMissingOrigins(m_all);
-        const std::string failure = before.empty()
-            ? std::string()
+        const Phrase failure = before.empty()
+            ? Phrase()
             : failureToWrite(fileOf(before).toStdString(), handInText(m_all));
         if (!failure.empty()) // the book has the only copy of them
             return emit failed(
                 tr("Cannot switch students because the answers of %1 could not be saved: %2")
-                    .arg(QString::fromStdString(m_all.student), failure.c_str()));
+                    .arg(QString::fromStdString(m_all.student), errorText(failure)));
         HandIn next = readFrom(fileOf(now));
         addMissingOrigins(next);
         if (before.empty() || change == IdChange::Correction)
@@ -206,11 +206,11 @@ void AnswerBook::keep() {
     emit changed();
     inBackground(
         this, [pages = m_pages] { return pages->write(); },
-        [this](const std::string& failure) {
+        [this](const Phrase& failure) {
             if (failure.empty())
                 emit saved();
             else
-                emit failed(tr("Could not save your answer: %1").arg(failure.c_str()));
+                emit failed(tr("Could not save your answer: %1").arg(errorText(failure)));
         });
 }
 

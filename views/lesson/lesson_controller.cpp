@@ -2,7 +2,7 @@
 #include "views/lesson/lesson_controller.h"
 
 #include "engine/base/error.h"
-#include "engine/words/fault_text.h"
+#include "engine/words/error_text.h"
 #include "views/lesson/lesson_summary.h"
 #include "views/widgets/background.h"
 
@@ -259,7 +259,7 @@ void LessonController::runTry() {
     if (!m_compared || hasPendingRuns())
         return;
     if (const std::vector<Fault> errors = validate(m_trySettings); !errors.empty()) {
-        m_tryError = faultText(errors.front());
+        m_tryError = errorText(errors.front());
         emit trySimulationFailed();
         return;
     }

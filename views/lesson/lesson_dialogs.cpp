@@ -5,6 +5,7 @@
 #include "engine/base/export_file.h"
 #include "engine/base/file_text.h"
 #include "engine/lesson/lesson_runs.h"
+#include "engine/words/error_text.h"
 #include "views/charts/chart_catalog.h"
 #include "views/lesson/answer_book.h"
 #include "views/widgets/background.h"
@@ -33,7 +34,7 @@ QString keepIn(const QString& file, const Scene& scene) {
         writeFile(path, withScene(QFileInfo::exists(file) ? fileText(path, longest) : "", scene));
         return {};
     } catch (const Error& error) {
-        return QString::fromUtf8(error.what());
+        return errorText(error);
     }
 }
 

@@ -2,6 +2,7 @@
 #include "views/lesson/lesson_summary.h"
 
 #include "engine/base/error.h"
+#include "engine/words/error_text.h"
 #include "views/portable/lesson/course.h"
 
 #include <QRegularExpression>
@@ -58,7 +59,7 @@ LessonSummary summarizeLesson(const LessonSource& source) {
             QString::fromStdString(lesson.goal).simplified(),
             int(std::ceil(lessonSeconds(lesson) / 60))};
     } catch (const Error& error) {
-        return {source.words(), QString::fromUtf8(error.what()).simplified(), 0};
+        return {source.words(), errorText(error).simplified(), 0};
     }
 }
 

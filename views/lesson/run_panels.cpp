@@ -2,6 +2,7 @@
 #include "views/lesson/run_panels.h"
 
 #include "engine/base/error.h"
+#include "engine/words/error_text.h"
 #include "views/charts/chart_catalog.h"
 #include "views/charts/run_selection.h"
 #include "views/contributions/contribution_panel.h"
@@ -53,7 +54,7 @@ Figure comparedFigure(const TimelineStack& stack, bool isTimeline) {
             = std::min<Step>(stack.runs.front().rounds - 1, std::ssize(runs.first().rounds()));
         return runs.timelines({0, steps - 1});
     } catch (const Error& error) {
-        return {.emptyText = QString::fromUtf8(error.what())};
+        return {.emptyText = errorText(error)};
     }
 }
 

@@ -6,6 +6,7 @@
 #include "engine/library/library_marks.h"
 #include "engine/library/library_trash.h"
 #include "engine/record/record.h"
+#include "engine/words/error_text.h"
 #include "views/widgets/background.h"
 
 #include <QDir>
@@ -101,7 +102,7 @@ void LibraryFolder::act(std::function<QString()> work, const QString& done) {
         try {
             return work();
         } catch (const std::exception& error) {
-            return QString::fromStdString(error.what());
+            return errorText(error);
         }
     };
     inBackground(this, guarded, [this, done](const QString& fault) {
@@ -126,7 +127,7 @@ void LibraryFolder::move(const std::vector<MovedRun>& runs, bool toTrash) {
                     QString::fromStdString(
                         moveRun(run.from.toStdString(), QFileInfo(run.to).path().toStdString()))});
         } catch (const std::exception& error) {
-            result.fault = QString::fromStdString(error.what());
+            result.fault = errorText(error);
         }
         return result;
     };
@@ -177,7 +178,7 @@ void LibraryFolder::readScenario(const QString& path) {
         try {
             return {RunReader(path).scenario(), {}};
         } catch (const std::exception& error) {
-            return {{}, QString::fromStdString(error.what())};
+            return {{}, errorText(error)};
         }
     };
     inBackground(this, work, [this](const Result& result) {

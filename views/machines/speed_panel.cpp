@@ -2,6 +2,7 @@
 #include "views/machines/speed_panel.h"
 
 #include "engine/base/error.h"
+#include "engine/words/error_text.h"
 #include "engine/words/number_text.h"
 #include "views/widgets/background.h"
 #include "views/widgets/plain_label.h"
@@ -56,7 +57,7 @@ void SpeedPanel::findCosts(double measuredSeconds) {
         try {
             return {stepCosts(scenario, measuredSeconds), {}};
         } catch (const Error& error) {
-            return {{}, QString::fromUtf8(error.what())};
+            return {{}, errorText(error)};
         }
     };
     inBackground(this, find, [this, measuredSeconds](const Found& found) {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/page/page_export_form.h"
 
+#include "engine/words/error_text.h"
 #include "views/page/page_writer.h"
 
 #include <QFileDialog>
@@ -27,7 +28,7 @@ QString tryWritePage(const PageRequest& request, const std::string& path) {
     } catch (const PageStopped&) {
         return {};
     } catch (const std::exception& error) {
-        return QString::fromUtf8(error.what());
+        return errorText(error);
     }
     return {};
 }

@@ -86,7 +86,7 @@ std::vector<PageRun> readRuns(const PageRequest& request) {
     for (const std::string& file : request.runs) {
         runs.push_back(readPageRun(file, [&] { return request.goesOn(0); }));
         if (runs.back().empty())
-            throw FileError(file + " has no complete step to show.");
+            throw FileError(phrase("%1 has no complete step to show.", {file}));
         scenarios.push_back(runs.back().scenario());
     }
     const auto kindOf = [](const Scenario& scenario) { return scenario.architecture.kind; };

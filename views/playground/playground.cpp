@@ -9,7 +9,7 @@
 #include "engine/setup/setup_summary.h"
 #include "engine/setup/slowdown.h"
 #include "engine/words/catalog_words.h"
-#include "engine/words/fault_text.h"
+#include "engine/words/error_text.h"
 #include "engine/words/number_text.h"
 #include "views/playground/playground_controls.h"
 #include "views/playground/playground_layouts.h"
@@ -154,13 +154,13 @@ std::string Playground::answer(const std::string& request) {
     } catch (const ScenarioError& error) {
         QStringList lines;
         for (const Fault& fault : error.faults())
-            lines << faultText(fault);
+            lines << errorText(fault);
         return errorAnswer(lines.join(u'\n'));
     } catch (const std::bad_alloc&) {
         return errorAnswer(PlaygroundText::tr(
             "The browser ran out of memory. Use fewer workers or epochs, or the desktop program."));
     } catch (const std::exception& error) {
-        return errorAnswer(QString::fromUtf8(error.what()));
+        return errorAnswer(errorText(error));
     }
 }
 

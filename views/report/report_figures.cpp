@@ -136,7 +136,7 @@ void ReportFolder::addSweep(ReportPage& page) {
     if (!results.fault.empty())
         throw FileError(results.fault);
     if (results.rows.empty())
-        throw FileError(m_request.sweep + " contains no finished run yet.");
+        throw FileError(phrase("%1 contains no finished run yet.", {m_request.sweep}));
     m_redactor.addPathsIn(sweepText(results.plan));
     page.heading(QStringLiteral("Sweep"));
     const auto add = [&](const char* name, const Figure& figure) {

@@ -16,6 +16,7 @@
 #include "engine/scenario/workload.h"
 #include "engine/setup/choices.h"
 #include "engine/setup/result_names.h"
+#include "engine/words/error_text.h"
 #include "views/charts/run_figures.h"
 #include "views/report/report_folder.h"
 #include "views/report/report_page.h"
@@ -57,8 +58,9 @@ static QString repeatCommand(const RunStore& run, const QString& folder, const Q
 void ReportFolder::requireFreePlace() const {
     const QFileInfo place(QString::fromStdString(m_request.folder));
     if (place.exists() && !(place.isDir() && QDir(place.filePath()).isEmpty()))
-        throw FileError(m_request.folder
-            + " already exists. A report needs a new folder; choose another name.");
+        throw FileError(
+            phrase("%1 already exists. A report needs a new folder; choose another name.",
+                {m_request.folder}));
     requireSafeOutput(m_request.folder);
 }
 
@@ -267,12 +269,12 @@ QStringList ReportFolder::write() {
     const QFileInfo place(QString::fromStdString(m_request.folder));
     QDir parent = place.absoluteDir();
     if (!parent.mkpath(QStringLiteral(".")))
-        throw FileError("The folder " + parent.path().toStdString() + " cannot be created.");
+        throw FileError(phrase("The folder %1 cannot be created.", {parent.path().toStdString()}));
     m_work = std::make_unique<QTemporaryDir>(
         parent.filePath(place.fileName() + QStringLiteral(".part-XXXXXX")));
     if (!m_work->isValid())
-        throw FileError(
-            m_request.folder + " cannot be written: " + m_work->errorString().toStdString() + '.');
+        throw FileError(phrase(
+            "%1 cannot be written: %2.", {m_request.folder, m_work->errorString().toStdString()}));
     try {
         if (m_request.runs.empty()) {
             writeStudyPage();
@@ -282,14 +284,12 @@ QStringList ReportFolder::write() {
             writePages();
         }
     } catch (const FileError& error) { // the folder beside is gone when this is read
-        throw FileError(QString::fromUtf8(error.what())
-                            .replace(m_work->path(), place.filePath())
-                            .toStdString());
+        throw FileError(errorText(error).replace(m_work->path(), place.filePath()).toStdString());
     }
     parent.rmdir(place.fileName()); // an empty one may stand there
     QFile::setPermissions(m_work->path(), QFile::permissions(parent.path()));
     if (!parent.rename(QFileInfo(m_work->path()).fileName(), place.fileName()))
-        throw FileError(m_request.folder + " cannot be written.");
+        throw FileError(phrase("%1 cannot be written.", {m_request.folder}));
     m_work->setAutoRemove(false);
     return m_names;
 }

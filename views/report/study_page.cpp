@@ -93,7 +93,7 @@ void ReportFolder::writeStudyPage() {
     if (!results.fault.empty())
         throw FileError(results.fault);
     if (results.rows.empty())
-        throw FileError(m_request.sweep + " contains no finished run yet.");
+        throw FileError(phrase("%1 contains no finished run yet.", {m_request.sweep}));
     m_redactor.addPathsIn(sweepText(results.plan));
     const Scenario& base = results.plan.base;
     const QString question = questionText(results.plan.study);

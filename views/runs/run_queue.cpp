@@ -8,6 +8,7 @@
 #include "engine/scenario/code/script_trace.h"
 #include "engine/scenario/schema/scenario_json.h"
 #include "engine/words/change_words.h"
+#include "engine/words/error_text.h"
 #include "views/session/run_process.h"
 #include "views/session/session_files.h"
 #include "views/widgets/background.h"
@@ -35,7 +36,7 @@ RunSetRow withResult(RunSetRow row, const QString& processError) {
             row.error = endSentence(
                 result.end, result.changes, result.notes, result.scenario.cluster.workers);
     } catch (const std::exception& error) {
-        row.error = processError.isEmpty() ? QString::fromUtf8(error.what()) : processError;
+        row.error = processError.isEmpty() ? errorText(error) : processError;
     }
     row.state = row.error.isEmpty() ? RunState::Done : RunState::Failed;
     return row;
@@ -181,11 +182,11 @@ void RunQueue::launch(RunSetRow& row) {
                        m_concurrent ? QStringLiteral("compare-%1-").arg(row.id) : m_prefix)
                         : scratch + ".ringside";
     const QString scenarioFile = scratch + ".json";
-    const std::string failure = m_scratch->isValid()
+    const Phrase failure = m_scratch->isValid()
         ? failureToWrite(scenarioFile.toStdString(), scenarioToText(row.scenario))
-        : m_scratch->errorString().toStdString();
+        : Phrase(m_scratch->errorString().toStdString());
     if (!failure.empty())
-        return read(row.id, QString::fromStdString(failure));
+        return read(row.id, errorText(failure));
 
     auto* process = new RunProcess(m_coordinator, {}, this);
     QElapsedTimer wall;

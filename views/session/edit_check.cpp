@@ -4,7 +4,7 @@
 #include "engine/answer/short_simulation.h"
 #include "engine/data/dataset.h"
 #include "engine/scenario/adaptation/scenario_request.h"
-#include "engine/words/fault_text.h"
+#include "engine/words/error_text.h"
 
 #include <QCoreApplication>
 #include <QFileInfo>
@@ -62,7 +62,7 @@ QString editError(const Scenario& before, const Scenario& after) {
     for (const Fault& error : errors)
         if (std::ranges::count(known, error) == 0
             && (!repairs || changed.contains(error.path.substr(0, error.path.find('[')))))
-            return faultText(error);
+            return errorText(error);
     return {};
 }
 

@@ -5,6 +5,7 @@
 #include "engine/data/table_scenario.h"
 #include "engine/library/library_entry.h"
 #include "engine/scenario/schema/scenario_json.h"
+#include "engine/words/error_text.h"
 #include "views/portable/moment/round_slice.h"
 
 #include <QFile>
@@ -98,14 +99,9 @@ void RecordTail::openScenario(const QString& path) {
         for (const std::string& field : formerFields)
             emit fieldLeftOut(m_generation, QString::fromStdString(field));
     } catch (const ScenarioError& error) {
-        QString sentence = tr("This scenario is invalid.");
-        for (const Fault& fault : error.faults())
-            sentence += QStringLiteral("\n%1: %2")
-                            .arg(QString::fromStdString(fault.path),
-                                QString::fromStdString(fault.sentence));
-        emit failed(m_generation, sentence);
+        emit failed(m_generation, tr("This scenario is invalid.") + u'\n' + errorText(error, true));
     } catch (const std::exception& error) {
-        emit failed(m_generation, QString::fromUtf8(error.what()));
+        emit failed(m_generation, errorText(error));
     }
 }
 
@@ -122,7 +118,7 @@ void RecordTail::tick() {
     } catch (const std::exception& error) {
         if (!m_finishing)
             return; // the writer may be in the middle of making the file: look again next time
-        emit failed(m_generation, QString::fromUtf8(error.what()));
+        emit failed(m_generation, errorText(error));
         emit drained(m_generation);
         end();
     }
@@ -243,7 +239,7 @@ void RecordTail::readRound(int generation, Step step) {
         }
     } catch (const std::exception& error) {
         m_rounds.reset();
-        sentence = QString::fromUtf8(error.what());
+        sentence = errorText(error);
     }
     emit roundMissing(generation, step, sentence);
 }

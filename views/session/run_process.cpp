@@ -90,7 +90,7 @@ void RunProcess::end(int code, const QString& text) {
     if (code == CoordinatorCall::crashed && m_stopAsked)
         emit ended(tr("The run did not stop in time and was killed."), false);
     else if (code != 0 && code != interrupted)
-        emit ended(m_reason.isEmpty() ? text : m_reason, true);
+        emit ended(m_reason.isEmpty() || !m_call.error().isEmpty() ? text : m_reason, true);
     else
         emit ended(m_reason, false);
 }

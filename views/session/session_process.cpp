@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The part of the session that starts the coordinator, listens to it and ends it.
 #include "engine/answer/short_simulation.h"
+#include "engine/words/error_text.h"
 #include "views/session/session.h"
 
 #include "engine/answer/run_baseline.h"
@@ -74,9 +75,9 @@ void Session::begin(const QStringList& forkArguments) {
         if (!forkArguments.isEmpty())
             return {{}, record, {}, QStringList{QStringLiteral("fork")} + forkArguments};
         const QString file = scenarioFileName(generation);
-        const std::string failure = failureToWrite(file.toStdString(), scenarioToText(scenario));
+        const Phrase failure = failureToWrite(file.toStdString(), scenarioToText(scenario));
         if (!failure.empty())
-            return {{}, {}, QString::fromStdString(failure), {}};
+            return {{}, {}, errorText(failure), {}};
         QStringList arguments{QLatin1String(needsSimulation(scenario) ? "simulate" : "run"), file};
         if (allowed && executesCode(scenario))
             arguments << QStringLiteral("--trust") << QString::fromStdString(codeHash(*allowed));

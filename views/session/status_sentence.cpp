@@ -6,7 +6,7 @@
 #include "engine/setup/result_names.h"
 #include "engine/words/catalog_words.h"
 #include "engine/words/change_words.h"
-#include "engine/words/fault_text.h"
+#include "engine/words/error_text.h"
 #include "engine/words/number_text.h"
 #include "engine/words/verdict_words.h"
 #include "views/portable/moment/stall.h"
@@ -18,7 +18,7 @@ namespace ringside {
 
 QString StatusSentence::beforeRun(const Scenario& scenario) {
     if (const std::vector<Fault> faults = runErrors(scenario); !faults.empty())
-        return tr("Not ready. %1").arg(faultText(faults.front()));
+        return tr("Not ready. %1").arg(errorText(faults.front()));
     if (const QString missing = missingDataText(scenario); !missing.isEmpty())
         return tr("Not ready. %1").arg(missing);
     return tr("Ready: %1, %2. Press Run (F5).")

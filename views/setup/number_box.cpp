@@ -3,7 +3,7 @@
 
 #include "engine/scenario/schema/fault_list.h"
 #include "engine/setup/setup_lists.h"
-#include "engine/words/fault_text.h"
+#include "engine/words/error_text.h"
 
 #include <QCoreApplication>
 #include <QLineEdit>
@@ -69,7 +69,7 @@ QString NumberBox::errorOf(std::optional<double> typed) const {
     FaultList range;
     range.number({}, *typed, m_allowed);
     if (const std::vector<Fault> errors = range.take(); !errors.empty())
-        return faultText(errors.front());
+        return errorText(errors.front());
     // "0.1 MiB" is rounded to bytes, and "1.1k" is inexact.
     const bool isFraction
         = m_field.unit != Unit::Bytes && !qFuzzyCompare(*typed, std::round(*typed));

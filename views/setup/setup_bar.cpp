@@ -16,7 +16,7 @@
 #include "engine/setup/setup_lists.h"
 #include "engine/setup/setup_summary.h"
 #include "engine/words/catalog_words.h"
-#include "engine/words/fault_text.h"
+#include "engine/words/error_text.h"
 #include "engine/words/number_text.h"
 #include "views/scenario/architecture_box.h"
 #include "views/scenario/choice_list.h"
@@ -307,7 +307,7 @@ void SetupBar::showArchitectures() {
         const std::vector<Fault> errors = request.withArchitecture(row.kind).adapted().errors;
         const bool possible = errors.empty() || errors == m_adaptation.errors;
         setEntryEnabled(m_architecture, m_architecture->findData(int(row.kind)), possible,
-            possible ? architectureSummary(row.kind) : faultText(errors.back()));
+            possible ? architectureSummary(row.kind) : errorText(errors.back()));
     }
 }
 
@@ -332,7 +332,7 @@ void SetupBar::showWorkers() {
         if (!obstacle.isEmpty())
             setEntryEnabled(m_workers, m_workers->count() - 1, false,
                 result.errors.empty() ? adaptationNoteTexts(result).join(u'\n')
-                                      : faultText(result.errors.front()));
+                                      : errorText(result.errors.front()));
     }
     m_workers->setCurrentIndex(m_workers->findData(m_scenario.cluster.workers));
 }

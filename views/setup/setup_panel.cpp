@@ -11,7 +11,7 @@
 #include "engine/scenario/workload.h"
 #include "engine/setup/choices.h"
 #include "engine/words/catalog_words.h"
-#include "engine/words/fault_text.h"
+#include "engine/words/error_text.h"
 #include "engine/words/number_text.h"
 #include "engine/words/setting_label.h"
 #include "engine/words/split_text.h"
@@ -290,7 +290,7 @@ void SetupPanel::showFacts() {
 void SetupPanel::showFaults() {
     const std::vector<Fault> faults = runErrors(m_scenario);
     m_runnable = faults.empty();
-    m_note->setText(faults.empty() ? QString() : faultText(faults.front()));
+    m_note->setText(faults.empty() ? QString() : errorText(faults.front()));
     m_note->setVisible(!m_note->text().isEmpty());
 }
 

@@ -3,6 +3,7 @@
 
 #include "engine/data/table_file.h"
 #include "engine/table/table_cell.h"
+#include "engine/words/error_text.h"
 
 #include <QCoreApplication>
 
@@ -134,7 +135,7 @@ TableOverview readTableOverview(const Scenario& scenario, std::optional<TableTas
     } catch (const TableError& error) {
         overview.summary = translatedNote(error.note());
     } catch (const std::exception& error) {
-        overview.summary = QString::fromUtf8(error.what());
+        overview.summary = errorText(error);
     }
     return overview;
 }

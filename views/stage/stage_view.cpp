@@ -6,7 +6,7 @@
 #include "engine/scenario/code/script_trace.h"
 #include "engine/scenario/workload.h"
 #include "engine/words/catalog_words.h"
-#include "engine/words/fault_text.h"
+#include "engine/words/error_text.h"
 #include "views/playback/lens_player.h"
 #include "views/portable/moment/python_presenter.h"
 #include "views/portable/moment/stage_words.h"
@@ -116,7 +116,7 @@ void StageView::showIdle() {
     m_caption.promptDetail = m_starting && needsSimulation(m_scenario)
         ? tr("The first step is being simulated.")
         : m_starting      ? tr("The processes are starting and connecting.")
-        : !faults.empty() ? faultText(faults.front())
+        : !faults.empty() ? errorText(faults.front())
         : scriptOf(m_scenario)
         ? tr("The recorded calls of the script are simulated on this cluster.")
         : !supports(m_scenario, Capability::BuiltInMessages)

@@ -9,7 +9,7 @@
 #include "engine/setup/result_names.h"
 #include "engine/words/catalog_words.h"
 #include "engine/words/disturbance_words.h"
-#include "engine/words/fault_text.h"
+#include "engine/words/error_text.h"
 #include "engine/words/number_text.h"
 #include "views/sweep/sweep_axes.h"
 #include "views/sweep/sweep_words.h"
@@ -145,7 +145,7 @@ QString skippedPointsText(const SweepPlan& plan, const std::vector<SkippedPoint>
     constexpr std::ptrdiff_t maxLines = 5;
     QStringList lines;
     for (const SkippedPoint& point : skipped | std::views::take(maxLines)) {
-        QString reason = faultText(point.reason);
+        QString reason = errorText(point.reason);
         if (reason.endsWith(u'.'))
             reason.chop(1);
         lines << StudyConditionsText::tr("Skipped: %1. %2.")

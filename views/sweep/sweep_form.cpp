@@ -7,7 +7,7 @@
 #include "engine/scenario/workload.h"
 #include "engine/setup/scenario_field.h"
 #include "engine/sweep/paper_sweeps.h"
-#include "engine/words/fault_text.h"
+#include "engine/words/error_text.h"
 #include "views/figure/figure_frame.h"
 #include "views/sweep/study_conditions.h"
 #include "views/sweep/sweep_axes.h"
@@ -17,7 +17,7 @@
 #include <QComboBox>
 #include <QLabel>
 #include <QLineEdit>
-#include <QRegularExpression>
+
 #include <QSignalBlocker>
 #include <QVBoxLayout>
 
@@ -95,18 +95,12 @@ Scenario sharedBase(const SweepPlan& plan) {
 
 /// What is wrong, with fields named as the set-up names them.
 QString plainFaults(const ScenarioError& error) {
-    static const QRegularExpression field(QStringLiteral("([a-z_]+\\.[a-z_.]+)="));
     QStringList lines;
-    for (const Fault& fault : error.faults()) {
-        QString sentence = QString::fromStdString(fault.sentence);
-        for (auto match = field.match(sentence); match.hasMatch(); match = field.match(sentence))
-            sentence.replace(match.capturedStart(), match.capturedLength(),
-                sweepFieldTitle(match.captured(1).toStdString()) + QLatin1Char(' '));
-        lines << (setting(fault.path) && hasGuiText(fault) ? faultText(fault)
-                : fault.path.empty()
-                ? sentence
-                : QStringLiteral("%1: %2").arg(sweepFieldTitle(fault.path), sentence));
-    }
+    for (const Fault& fault : error.faults())
+        lines << (setting(fault.path) || fault.path.empty() || fault.path.starts_with("--")
+                ? errorText(fault)
+                : QStringLiteral("%1: %2").arg(
+                    sweepFieldTitle(fault.path), errorText(fault.sentence)));
     return lines.join(QLatin1Char('\n'));
 }
 

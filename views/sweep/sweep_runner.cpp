@@ -4,6 +4,7 @@
 #include "engine/base/export_file.h"
 #include "engine/scenario/code/script_trace.h"
 #include "engine/scenario/workload.h"
+#include "engine/words/error_text.h"
 #include "engine/words/number_text.h"
 #include "views/widgets/background.h"
 
@@ -50,7 +51,7 @@ QString sweepSizeText(const SweepPlan& plan) {
         return SweepRunner::tr("%n run(s), taking %1", nullptr, int(none.runs))
             .arg(wallTimeText(wallTimeHere(none.roughSeconds(false), {})));
     } catch (const Error& error) {
-        return QString::fromUtf8(error.what());
+        return errorText(error);
     }
 }
 
@@ -92,7 +93,7 @@ void SweepRunner::start(const SweepPlan& plan) {
     try {
         empty.setPlan(plan);
     } catch (const Error& error) {
-        return report(QString::fromUtf8(error.what()));
+        return report(errorText(error));
     }
     close();
     setResults(empty);
@@ -114,7 +115,7 @@ QString SweepRunner::open(const QString& folderOrFigure) {
             found = sweepPreview(folderOrFigure);
         }
     } catch (const Error& error) {
-        return QString::fromUtf8(error.what());
+        return errorText(error);
     }
     close();
     m_figure = figure;
@@ -149,12 +150,12 @@ void SweepRunner::resume() {
     QDir().mkpath(folder);
     // A process that was killed before its first write has left no sweep.json.
     const QString file = QDir(folder).filePath("plan.json");
-    if (const std::string failure
+    if (const Phrase failure
         = failureToWrite(file.toStdString(), sweepText(m_results.plan), Links::Replace);
         !failure.empty()) {
         if (!begun)
             QDir().rmdir(folder);
-        return report(QString::fromStdString(failure));
+        return report(errorText(failure));
     }
     m_folder = folder;
     if (!begun) { // without a figure's rows
@@ -278,7 +279,7 @@ void SweepRunner::onEnded(int code, const QString& text) {
                       .arg(again.sameNumbers);
         }
     } catch (const Error& error) {
-        message = QString::fromUtf8(error.what());
+        message = errorText(error);
     }
     poll();
     report(message);
@@ -321,10 +322,10 @@ void SweepRunner::saveNotes(const QString& notes) {
     if (m_folder.isEmpty())
         return;
     const QString file = QDir(m_folder).filePath(QLatin1String(notesName));
-    if (const std::string failure
+    if (const Phrase failure
         = failureToWrite(file.toStdString(), notes.toStdString(), Links::Replace);
         !failure.empty())
-        report(QString::fromStdString(failure));
+        report(errorText(failure));
 }
 
 void SweepRunner::saveReport(const QString& path) {

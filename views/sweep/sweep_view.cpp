@@ -5,6 +5,7 @@
 #include "engine/results/metric_table.h"
 #include "engine/scenario/workload.h"
 #include "engine/words/catalog_words.h"
+#include "engine/words/error_text.h"
 #include "views/figure/chart_panel.h"
 #include "views/figure/figure_caption.h"
 #include "views/runs/result_table.h"
@@ -239,10 +240,9 @@ void SweepView::showState() {
 void SweepView::saveTable() {
     const auto save = [this](const QString& path) {
         const SweepResults& results = m_runner.results();
-        const std::string failure
+        const Phrase failure
             = failureToWrite(path.toStdString(), sweepTableText(results.plan, results.rows));
-        m_runner.report(
-            failure.empty() ? tr("Written to %1.").arg(path) : QString::fromStdString(failure));
+        m_runner.report(failure.empty() ? tr("Written to %1.").arg(path) : errorText(failure));
     };
     askWhereToSave(this, tr("Save one row per run"), {tr("CSV table (*.csv)")},
         QStringLiteral("runs.csv"), save);

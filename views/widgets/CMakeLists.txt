@@ -1,2 +1,2 @@
-ringside_depends(engine/answer engine/base views/portable)
+ringside_depends(engine/answer engine/base engine/words views/portable)
 ringside_room(LINK Qt6::Widgets)

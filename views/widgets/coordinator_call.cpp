@@ -2,6 +2,8 @@
 #include "views/widgets/coordinator_call.h"
 
 #include "engine/base/priority.h"
+#include "engine/words/error_json.h"
+#include "engine/words/error_text.h"
 
 #include <csignal>
 #include <sys/prctl.h>
@@ -17,6 +19,7 @@ static constexpr qsizetype mostKept = 1 << 20; ///< bytes of output
 CoordinatorCall::CoordinatorCall(QString program, QObject* parent)
     : QObject(parent)
     , m_program(std::move(program)) {
+
     connect(&m_process, &QProcess::readyReadStandardError, this, &CoordinatorCall::readErrors);
     connect(&m_process, &QProcess::readyReadStandardOutput, this, &CoordinatorCall::readOutput);
     connect(&m_process, &QProcess::finished, this, [this](int code, QProcess::ExitStatus status) {
@@ -48,15 +51,14 @@ void CoordinatorCall::shutDown(int patienceMs) {
 }
 
 void CoordinatorCall::setVariable(const QString& name, const QString& value) {
-    QProcessEnvironment environment = QProcessEnvironment::systemEnvironment();
-    environment.insert(name, value);
-    m_process.setProcessEnvironment(environment);
+    m_variables.insert(name, value);
 }
 
 void CoordinatorCall::start(const QStringList& arguments, int niceness) {
     if (running())
         return;
     m_lastLine.clear();
+    m_error.clear();
     m_errors.clear();
     m_output.clear();
     m_told = 0;
@@ -68,6 +70,10 @@ void CoordinatorCall::start(const QStringList& arguments, int niceness) {
             ::_exit(127);
         [[maybe_unused]] const int applied = ::nice(niceness);
     });
+    QProcessEnvironment environment = QProcessEnvironment::systemEnvironment();
+    environment.insert(m_variables);
+    environment.insert(jsonErrorsVariable, QString::number(::getpid()));
+    m_process.setProcessEnvironment(environment);
     m_process.start(m_program, arguments);
 }
 
@@ -81,7 +87,10 @@ void CoordinatorCall::readErrors() {
     for (qsizetype end = 0; (end = m_errors.indexOf('\n')) >= 0;) {
         m_lastLine = QString::fromUtf8(m_errors.left(end)).trimmed();
         m_errors.remove(0, end + 1);
-        emit said(m_lastLine);
+        if (const auto error = errorFromJson(m_lastLine.toStdString()))
+            m_error = errorText(*error);
+        else
+            emit said(m_lastLine);
     }
 }
 
@@ -110,6 +119,8 @@ QString CoordinatorCall::explain(int code) const {
     if (code == crashed)
         return tr("The process that coordinates the run crashed or was killed. The data recorded "
                   "so far is saved.");
+    if (!m_error.isEmpty())
+        return m_error;
     return m_lastLine.isEmpty()
         ? tr("The process that coordinates the run ended with exit code %1 and no error message.")
               .arg(code)

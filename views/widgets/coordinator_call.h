@@ -27,6 +27,8 @@ public:
     bool running() const { return m_process.state() != QProcess::NotRunning; }
     /// Asks it to stop as Ctrl+C does; it writes what it has.
     void interrupt();
+    /// The error that ended the call, in the user's language. Empty if it reported none.
+    const QString& error() const { return m_error; }
     void kill() { m_process.kill(); }
     /// To its standard input, while it runs.
     void write(const QByteArray& line) {
@@ -52,7 +54,9 @@ private:
 
     QString m_program;
     QProcess m_process;
+    QProcessEnvironment m_variables;
     QString m_lastLine;
+    QString m_error;
     QByteArray m_errors;
     QByteArray m_output;
     qsizetype m_told = 0; ///< of m_output

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/widgets/latest_job.h"
 
+#include "engine/words/error_text.h"
 #include "views/widgets/background.h"
 
 #include <utility>
@@ -53,7 +54,7 @@ void LatestJob::launch() {
         try {
             work(control);
         } catch (const std::exception& thrown) {
-            error = QString::fromUtf8(thrown.what());
+            error = errorText(thrown);
         }
         control.post([this, error] {
             m_error = error;

@@ -4,6 +4,7 @@
 #include "engine/base/file_text.h"
 #include "engine/import/import_files.h"
 #include "engine/scenario/schema/scenario_json.h"
+#include "engine/words/error_text.h"
 #include "views/widgets/background.h"
 #include "views/window/import_page.h"
 
@@ -79,7 +80,7 @@ constexpr QLatin1String assumptionsTopic("model assumptions");
 WindowNotice::Message assumptionsMessage(const ImportNotes& notes) {
     QStringList sentences;
     for (const ImportNote& note : notes)
-        sentences << importNoteText(note);
+        sentences << errorText(note.message());
     return {.text = sentences.join(u' '), .fault = true, .topic = assumptionsTopic};
 }
 

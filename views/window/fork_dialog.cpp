@@ -5,7 +5,7 @@
 #include "engine/scenario/schema/json_text.h"
 #include "engine/scenario/schema/scenario_json.h"
 #include "engine/words/catalog_words.h"
-#include "engine/words/fault_text.h"
+#include "engine/words/error_text.h"
 #include "views/compare/comparison_words.h"
 
 #include <QComboBox>
@@ -128,7 +128,7 @@ ForkDialog::Choice ForkDialog::chosen() const {
         else if (m_other->isEnabled())
             choice.fault = tr("Enter a field and its new value, such as cluster.latency_s=0.001.");
     } catch (const ScenarioError& error) {
-        choice.fault = faultText(error.faults().front());
+        choice.fault = errorText(error.faults().front());
     }
     const Scenario& parent = m_parent.scenario;
     if (const int batch = choice.scenario.training.batch; batch != parent.training.batch)

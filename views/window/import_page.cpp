@@ -2,6 +2,7 @@
 #include "views/window/import_page.h"
 
 #include "engine/scenario/workload.h"
+#include "engine/words/error_text.h"
 #include "engine/words/number_text.h"
 #include "views/widgets/background.h"
 #include "views/widgets/plain_label.h"
@@ -19,16 +20,6 @@
 #include <filesystem>
 
 namespace ringside {
-
-QString importNoteText(ImportNote note) {
-    for (NoteArgument& argument : note.arguments)
-        if (argument.isQuantity)
-            argument.text = readerText(argument.text).replace(u' ', QChar::Nbsp).toStdString();
-        else if (argument.text.starts_with('/'))
-            argument.text = std::filesystem::path(argument.text).filename();
-    return QString::fromStdString(note.text(
-        QCoreApplication::translate("ImportNote", messagePattern(note.issue)).toStdString()));
-}
 
 ImportPage::ImportPage(QWidget* parent)
     : QWidget(parent)
@@ -114,7 +105,7 @@ void ImportPage::run() {
         } catch (const ImportError& error) {
             return {{}, error, {}};
         } catch (const std::exception& error) {
-            return {{}, {}, QString::fromUtf8(error.what())};
+            return {{}, {}, errorText(error)};
         }
     };
     inBackground(this, work, [this, progress = m_progress](const Attempt& attempt) {
@@ -157,18 +148,18 @@ void ImportPage::showAttempt(const Attempt& attempt) {
     }
     m_partial->setVisible(
         attempt.error && attempt.error->note().issue == ImportIssue::MissingRanks);
-    addText(attempt.error ? importNoteText(attempt.error->note()) : attempt.message, "");
+    addText(attempt.error ? errorText(attempt.error->note().message()) : attempt.message, "");
 }
 
 void ImportPage::showNotes(const ImportNotes& notes) {
     QStringList warnings, assumptions;
     for (const ImportNote& note : notes)
         if (note.isWarning())
-            warnings << importNoteText(note);
+            warnings << errorText(note.message());
         else if (note.isAssumption())
-            assumptions << importNoteText(note);
+            assumptions << errorText(note.message());
         else
-            addText(importNoteText(note),
+            addText(errorText(note.message()),
                 note.issue == ImportIssue::Job || note.issue == ImportIssue::OtherJob
                     ? ""
                     : "panelTitle");

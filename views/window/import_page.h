@@ -17,9 +17,6 @@ class QTimer;
 
 namespace ringside {
 
-/// In the GUI's language.
-QString importNoteText(ImportNote note);
-
 /// Imports benchmarks or profiler traces in the background and shows the report. It asks for what
 /// the files do not state.
 class ImportPage : public QWidget {

@@ -6,6 +6,7 @@
 #include "engine/lesson/grading.h"
 #include "engine/lesson/lesson_runs.h"
 #include "engine/trace/setting_changes.h"
+#include "engine/words/error_text.h"
 #include "views/hall/console_window.h"
 #include "views/lesson/hand_in_dialog.h"
 #include "views/lesson/lesson_dialogs.h"
@@ -179,7 +180,7 @@ void Lessons::writePage(const LessonSource& source, const QString& path) {
             writeLessonPage(source.read(), path.toStdString(), [](double) { return true; });
             return QString();
         } catch (const Error& error) {
-            return QString::fromUtf8(error.what());
+            return errorText(error);
         }
     };
     inBackground(this, write, [this, path](const QString& fault) {
@@ -252,13 +253,13 @@ void Lessons::writeAnswers(const QString& path) {
     const auto write = [path = path.toStdString(), text = handInText(m_answers.content())] {
         return failureToWrite(path, text);
     };
-    inBackground(this, write, [this, path](const std::string& failure) {
+    inBackground(this, write, [this, path](const Phrase& failure) {
         if (failure.empty())
             m_bench.say(
                 outcomeOf("hand-in", tr("Answers saved to %1. Hand in this file.").arg(path)));
         else
-            m_bench.say(
-                outcomeOf("hand-in", tr("Cannot save the answers: %1").arg(failure.c_str()), true));
+            m_bench.say(outcomeOf(
+                "hand-in", tr("Cannot save the answers: %1").arg(errorText(failure)), true));
     });
 }
 

@@ -8,6 +8,7 @@
 #include "engine/setup/scenario_field.h"
 #include "engine/sweep/paper_sweeps.h"
 #include "engine/words/catalog_words.h"
+#include "engine/words/error_text.h"
 #include "views/help/glossary_window.h"
 #include "views/help/help_dialogs.h"
 #include "views/help/help_seeker.h"
@@ -164,12 +165,13 @@ void FileMenu::write(const QString& path) {
               allowDocumentUpdate(path);
               return failureToWrite(path, text + '\n');
           };
-    inBackground(this, write, [this, path](const std::string& failure) {
+    inBackground(this, write, [this, path](const Phrase& failure) {
         const QString topic = QStringLiteral("save-scenario");
         if (!failure.empty())
-            return m_bench.say({.text = tr("The scenario was not saved: %1").arg(failure.c_str()),
-                .fault = true,
-                .topic = topic});
+            return m_bench.say(
+                {.text = tr("The scenario was not saved: %1").arg(errorText(failure)),
+                    .fault = true,
+                    .topic = topic});
         m_bench.notice->withdraw(topic);
         m_bench.setup.undoStack().setClean();
         remember(path);

@@ -8,6 +8,7 @@
 #include "engine/setup/slowdown.h"
 #include "engine/words/catalog_words.h"
 #include "engine/words/change_words.h"
+#include "engine/words/error_text.h"
 #include "engine/words/number_text.h"
 #include "views/inspector/inspector_view.h"
 #include "views/portable/moment/stage_words.h"
@@ -72,7 +73,7 @@ QString whatIfSentence(const Scenario& scenario, Rank node, double measuredSecon
                     ? u' ' + WhatIfText::tr("Timing is random, and these times are for one seed.")
                     : QString());
     } catch (const std::exception& error) {
-        return WhatIfText::tr("The simulation failed: %1").arg(QString::fromUtf8(error.what()));
+        return WhatIfText::tr("The simulation failed: %1").arg(errorText(error));
     }
 }
 

@@ -4,6 +4,7 @@
 #include "engine/scenario/code/python_code.h"
 #include "engine/scenario/code/script_trace.h"
 #include "engine/scenario/schema/scenario_json.h"
+#include "engine/words/error_text.h"
 #include "views/code/consent_dialog.h"
 #include "views/code/source_panel.h"
 #include "views/stage/stage_view.h"
@@ -146,7 +147,7 @@ void PythonRuns::read(const QString& path, std::function<void(const PythonCode&)
         try {
             return {readPythonFile(file), {}};
         } catch (const Error& error) {
-            return {{}, QString::fromUtf8(error.what())};
+            return {{}, errorText(error)};
         }
     };
     inBackground(this, load, [this, use = std::move(use), quiet](const ReadCode& result) {

@@ -3,6 +3,7 @@
 
 #include "engine/base/export_file.h"
 #include "engine/base/file_text.h"
+#include "engine/words/error_text.h"
 #include "views/widgets/background.h"
 
 #include <QDir>
@@ -33,7 +34,7 @@ LoadedList loadSavedList(const QString& path) {
         QString aside = path;
         for (int number = 1; QFileInfo::exists(aside); ++number)
             aside = QStringLiteral("%1.%2").arg(path, QString::number(number));
-        const QString cause = QString::fromUtf8(error.what());
+        const QString cause = errorText(error);
         return {{},
             cause.startsWith(u"[json.") ? SavedResults::tr("it is incomplete or damaged")
                                         : cause.left(200),
@@ -97,8 +98,7 @@ QString SavedResults::write(const QString& path, const SavedList& list) {
     if (QFile file(path); QFileInfo(path).isFile() && file.open(QIODevice::ReadOnly))
         stored = file.read(maxListBytes).toStdString();
     const std::string text = m_writer.text(list, stored);
-    return text == stored ? QString()
-                          : QString::fromStdString(failureToWrite(path.toStdString(), text));
+    return text == stored ? QString() : errorText(failureToWrite(path.toStdString(), text));
 }
 
 void SavedResults::save() {

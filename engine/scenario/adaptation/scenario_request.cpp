@@ -583,7 +583,7 @@ ScenarioRequest ScenarioRequest::fromText(std::string_view text) {
             request.m_lastMlp = fromText(mlp).toText();
         return request;
     } catch (const nlohmann::json::exception&) {
-        throw ScenarioError("", "The saved settings are damaged.");
+        throw ScenarioError("", phrase("The saved settings are damaged."));
     }
 }
 

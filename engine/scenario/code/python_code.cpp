@@ -110,17 +110,19 @@ std::vector<Fault> pythonContradictions(const Scenario& scenario) {
     FaultList faults;
     const PythonCode& code = *scenario.python;
     if (const std::string fault = layoutFault(scenario, code); !fault.empty())
-        faults.add("architecture.kind", fault);
+        faults.add("architecture.kind", unsupportedByPython(fault));
     const auto require = [&](bool holds, const char* path, const std::string& value) {
         if (!holds)
-            faults.add(path, "must be " + value + " to run Python code");
+            faults.add(path, unsupportedByPython("must be " + value + " to run Python code"));
     };
     const ArchitectureSettings& settings = scenario.architecture;
     const ClusterSettings& cluster = scenario.cluster;
     require(settings.overlap == Overlap::None, "architecture.overlap", "none");
     require(settings.compression == Compression::None, "architecture.compression", "none");
     require(gridOf(scenario).virtualStages == 1, "architecture.schedule", "gpipe, 1f1b or zb-h1");
-    require(cluster.workers <= maxPythonWorkers, "cluster.workers", "at most 64");
+    if (cluster.workers > maxPythonWorkers)
+        faults.add(
+            "cluster.workers", phrase("must be at most %1 to run Python code", {maxPythonWorkers}));
     require(cluster.emulate, "cluster.emulate", "true");
     // Elsewhere a rack's uplink is divided according to who sends in the built-in algorithm.
     require(rackCount(cluster) == 1 || splitsModel(settings.kind),

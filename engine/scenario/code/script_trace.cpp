@@ -145,7 +145,8 @@ Scenario withMeasuredScriptStep(Scenario scenario, double seconds) {
     double low = 1e-6, high = 1e6;
     if (stepWith(low) > seconds || stepWith(high) < seconds)
         throw ScenarioError("--measured-step",
-            "no device speed gives this step time. The script computes nothing, or sleeps longer");
+            phrase("no device speed gives this step time. The script computes nothing, or sleeps "
+                   "longer"));
     for (int i = 0; i < 60;
          ++i) { // ranks that sleep and ranks that compute may take turns as the slowest
         const double middle = std::sqrt(low * high);
@@ -221,11 +222,11 @@ std::vector<Fault> scriptContradictions(const Scenario& scenario) {
     const std::string& file = scenario.python->fileName;
     if (cluster.workers != trace->workers())
         faults.add("cluster.workers",
-            "must be " + std::to_string(trace->workers()) + ", as when " + file
-                + " ran. For another number, run the script again");
+            phrase("must be %1. For another number, run the script again",
+                {trace->workers() + cliOnly(", as when " + file + " ran")}));
     const auto require = [&](bool holds, const char* path, const std::string& value) {
         if (!holds)
-            faults.add(path, "must be " + value + " for the script " + file);
+            faults.add(path, unsupportedByPython("must be " + value + " for the script " + file));
     };
     const ArchitectureSettings& settings = scenario.architecture;
     require(settings.kind == ArchitectureKind::Ring, "architecture.kind", "ring");

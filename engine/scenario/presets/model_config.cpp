@@ -120,7 +120,8 @@ public:
             m_readKeys.insert(key);
             const double value = found->is_number() ? found->get<double>() : -1;
             if (!(value >= 0 && value <= largest) || value != std::trunc(value))
-                throw ScenarioError(key, "must be a whole number, got " + shortText(*found));
+                throw ScenarioError(
+                    key, phrase("must be a whole number, got %1", {shortText(*found)}));
             return static_cast<int>(value);
         }
         return std::nullopt;
@@ -136,7 +137,8 @@ public:
             m_readKeys.insert("expansion_ratio");
         const nlohmann::json ratio = m_config.value("expansion_ratio", nlohmann::json(4));
         if (!ratio.is_number() || !(ratio.get<double>() > 0 && ratio.get<double>() <= 64))
-            throw ScenarioError("expansion_ratio", "must be from 0 to 64, got " + shortText(ratio));
+            throw ScenarioError(
+                "expansion_ratio", phrase("must be from 0 to 64, got %1", {shortText(ratio)}));
         return ratio.get<double>();
     }
 
@@ -160,7 +162,7 @@ public:
     int requiredSize(Keys keys, int usual) {
         const std::optional<int> value = size(keys, usual);
         if (!value)
-            throw ScenarioError(*keys.begin(), "is missing from this model configuration");
+            throw ScenarioError(*keys.begin(), phrase("is missing from this model configuration"));
         assumeUnlessStated(keys, *value);
         return *value;
     }
@@ -175,26 +177,27 @@ public:
         if (found == m_config.end() || found->is_null())
             return otherwise;
         if (!found->is_boolean())
-            throw ScenarioError(key, "must be true or false, got " + shortText(*found));
+            throw ScenarioError(key, phrase("must be true or false, got %1", {shortText(*found)}));
         m_readKeys.insert(key);
         return found->get<bool>();
     }
 
     const ModelType& type() const {
         if (!m_config.contains("model_type"))
-            throw ScenarioError("model_type", "is missing from this model configuration");
+            throw ScenarioError("model_type", phrase("is missing from this model configuration"));
         const nlohmann::json& name = m_config.at("model_type");
         const bool isNested = m_config.contains("text_config");
         if (hasExperts(m_config) || (isNested && hasExperts(m_config["text_config"])))
             throw ScenarioError("model_type",
-                shortText(name) + " is a mixture of experts, which Ringside does not model");
+                phrase("%1 is a mixture of experts, which Ringside does not model",
+                    {shortText(name)}));
         if (isNested && m_config["text_config"].contains("model_type")) // the advice must work
             ConfigReader(m_config["text_config"]).type();
         if (isNested)
             throw ScenarioError("model_type",
-                shortText(name)
-                    + " is a multimodal model. To study its language model alone, save text_config "
-                      "as a file of its own");
+                phrase("%1 is a multimodal model. To study its language model alone, save "
+                       "text_config as a file of its own",
+                    {shortText(name)}));
         std::string known;
         for (const ModelType& type : modelTypes) {
             if (name.is_string() && name.get<std::string>() == type.id)
@@ -203,17 +206,16 @@ public:
         }
         if (const std::string key = keyOfOtherLayers(m_config); !key.empty())
             throw ScenarioError("model_type",
-                shortText(name) + " is not supported: its " + shortText(nlohmann::json(key))
-                    + " shows that it is not a plain dense decoder");
+                phrase("%1 is not supported: its %2 shows that it is not a plain dense decoder",
+                    {shortText(name), shortText(nlohmann::json(key))}));
         const std::string obstacle
             = name.is_string() ? whyNotLlamaShape(m_config) : "it is no name";
         if (obstacle.empty())
             return llamaShape;
         throw ScenarioError("model_type",
-            shortText(name) + " is not supported, and Llama's shape is not assumed because "
-                + obstacle
-                + ". If it has the shape of a supported type, change model_type to that type: "
-                + known);
+            phrase("%1 is not supported, and Llama's shape is not assumed because %2. If it has "
+                   "the shape of a supported type, change model_type to that type: %3",
+                {shortText(name), obstacle, known}));
     }
 
 private:
@@ -280,12 +282,13 @@ TransformerSettings transformerOfConfig(ConfigReader& config) {
         .biases = type.biases,
         .sequence = std::min(positions, longestDefaultSequence)};
     if (!config.hasSize()) // nothing says that the defaults describe this model
-        throw ScenarioError("num_hidden_layers", "is missing from this model configuration");
+        throw ScenarioError(
+            "num_hidden_layers", phrase("is missing from this model configuration"));
     if (type.id == "mpt" && config.expansionRatio() != 4)
         model.ffn = static_cast<int>(std::min(config.expansionRatio() * model.hidden, 1e9));
     if (config.count({"word_embed_proj_dim"}).value_or(model.hidden) != model.hidden)
         throw ScenarioError("word_embed_proj_dim",
-            "differs from the hidden size. Ringside does not model projected embeddings");
+            phrase("differs from the hidden size. Ringside does not model projected embeddings"));
     if (model.biases == Biases::None && config.flag("attention_bias", false))
         model.biases = Biases::QueryKeyValue;
     return model;
@@ -311,12 +314,13 @@ std::string ignoredKeysOf(
     if (refused.empty())
         return ignored;
     throw ScenarioError("model_type",
-        shortText(config.at("model_type"))
-            + " is not supported with unread keys that look like a size or a loop over layers: "
-            + refused + ". Delete a key if it does not change the model's shape"
+        phrase("%1 is not supported with unread keys that look like a size or a loop over layers: "
+               "%2. Delete a key if it does not change the model's shape",
+            {shortText(config.at("model_type")), refused})
             + (reader.assumed().empty()
-                    ? ""
-                    : ", or rename it if it replaces one of these defaults: " + reader.assumed()));
+                    ? Phrase()
+                    : phrase(", or rename it if it replaces one of these defaults: %1",
+                        {reader.assumed()})));
 }
 
 std::pair<Scenario, ModelAssumptions> readModelConfig(const nlohmann::json& config) {

@@ -28,7 +28,9 @@ const Preset& presetNamed(std::span<const Preset> presets, std::string_view id, 
         ids.append(ids.empty() ? "" : ", ").append(preset.id);
     }
     throw ScenarioError("",
-        std::string("There is no ") + noun + " \"" + std::string(id) + "\"; choose one of " + ids);
+        Phrase(std::string("There is no ") + noun + " \"" + std::string(id) + "\"; choose one of "
+            + ids)
+            .inGui(phrase("There is no preset \"%1\"; choose one of %2", {id, ids})));
 }
 
 } // namespace ringside

@@ -111,12 +111,13 @@ const FieldIndex& fieldIndex() {
 }
 
 /// Keeps "latency_ms=5" from being corrected to five seconds.
-std::string baseUnitNote(const std::string& path) {
+Phrase baseUnitNote(const std::string& path) {
     const FieldSchema* field = fieldSchema(path);
     if (!field || symbolOf(field->unit).empty())
         return {};
-    return " Its value is in " + std::string(symbolOf(field->unit))
-        + " unless you append a unit to the value";
+    return ' '
+        + phrase(
+            "Its value is in %1 unless you append a unit to the value", {symbolOf(field->unit)});
 }
 
 std::set<std::string> similarFields(
@@ -183,24 +184,26 @@ std::string_view canonicalWord(const FieldSchema& field, std::string_view typed)
     return {};
 }
 
-std::string unknownFieldError(
+Phrase unknownFieldError(
     const std::string& parent, const std::string& name, const std::vector<std::string>& known) {
     if (const FieldSchema* field = fieldSchema(memberPath(parent, name)); field && !parent.empty())
-        return "is not available with the current "
-            + memberPath(parent, parent.starts_with("faults") ? "action" : "kind")
-            + (field->condition.empty() ? "" : ". " + field->condition);
-    if (const std::string_view note = unsupportedFeatureNote(name); !note.empty())
-        return "is not a known field. " + std::string(note);
+        return phrase("is not available with the current %1",
+                   {memberPath(parent, parent.starts_with("faults") ? "action" : "kind")})
+            + cliOnly(field->condition.empty() ? "" : ". " + field->condition);
+    if (const Phrase note = unsupportedFeatureNote(name); !note.empty())
+        return phrase("is not a known field") + ". " + note;
     const std::set<std::string> similar = similarFields(withoutIndices(parent), name, known);
     if (similar.empty())
-        return "is not a known field; \"ringside-cli scenario fields\" lists all fields";
-    std::string choices;
+        return phrase("is not a known field; \"ringside-cli scenario fields\" lists all fields");
+    Phrase choices;
     for (const std::string& path : similar)
-        choices += (choices.empty() ? "\"" : " or \"") + path + '"';
+        choices
+            = choices.empty() ? Phrase('"' + path + '"') : phrase("%1 or \"%2\"", {choices, path});
     const auto hasName = [&](const std::string& path) { return path.ends_with('.' + name); };
     const bool ambiguous = std::ranges::count_if(similar, hasName) > 1;
-    return std::string(ambiguous ? "is ambiguous" : "is not a known field") + "; did you mean "
-        + choices + '?' + baseUnitNote(memberPath(parent, *similar.begin()));
+    return (ambiguous ? phrase("is ambiguous") : phrase("is not a known field"))
+        + phrase("; did you mean %1?", {choices})
+        + baseUnitNote(memberPath(parent, *similar.begin()));
 }
 
 } // namespace ringside

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/base/phrase.h"
 #include "engine/scenario/schema/settings.h"
 
 #include <string>
@@ -31,7 +32,7 @@ std::string canonicalFieldPath(std::string_view path);
 std::string_view canonicalWord(const FieldSchema& field, std::string_view typed);
 
 /// The error for a member `name` of the object at `parent`, which has only the members `known`.
-std::string unknownFieldError(
+Phrase unknownFieldError(
     const std::string& parent, const std::string& name, const std::vector<std::string>& known);
 
 std::string memberPath(std::string_view parent, std::string_view name);

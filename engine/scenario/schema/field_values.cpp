@@ -24,7 +24,7 @@ void readPairs(ObjectReader& reader, std::string_view name, const char* wanted, 
             out.emplace_back(pair[0].get<double>(), pair[1].get<double>());
         else
             reader.fault(
-                place, std::string("must be two numbers ") + wanted + ", got " + shortText(pair));
+                place, phrase("must be two numbers %1, got %2", {phrase(wanted), shortText(pair)}));
     });
 }
 
@@ -35,8 +35,8 @@ void readTriples(ObjectReader& reader, std::string_view name, const char* wanted
         if (item.is_array() && item.size() == 3 && std::all_of(item.begin(), item.end(), isNumber))
             out.push_back(item.get<std::array<double, 3>>());
         else
-            reader.fault(
-                path, std::string("must be three numbers ") + wanted + ", got " + shortText(item));
+            reader.fault(path,
+                phrase("must be three numbers %1, got %2", {phrase(wanted), shortText(item)}));
     });
 }
 
@@ -48,8 +48,8 @@ void readCounts(
     for (std::size_t i = 0; i < values.size(); ++i) {
         if (!(std::abs(values[i]) <= 2e9 && std::trunc(values[i]) == values[i]))
             return reader.fault(indexed(std::string(name), i),
-                std::string("must be a whole number of ") + unit + ", got "
-                    + numberText(values[i]));
+                phrase(
+                    "must be a whole number of %1, got %2", {phrase(unit), quantity(values[i])}));
         counts.push_back(static_cast<int>(values[i]));
     }
 }
@@ -78,12 +78,14 @@ void readValue(ObjectReader& reader, std::string_view name, Buckets& out) {
         return reader.read(name, out.equal);
     if (value->is_array())
         return readPairs(reader, name,
-            "[fraction of the gradient, fraction of the compute time after which it is ready]",
+            translatable(
+                "[fraction of the gradient, fraction of the compute time after which it is ready]"),
             out.listed);
     reader.fault(name,
-        "must be \"layers\", a bucket count, or one pair [fraction of the gradient, fraction of "
-        "the compute time after which it is ready] per bucket, such as [[0.5, 0.6], [0.5, 1]], got "
-            + shortText(*value));
+        phrase("must be \"layers\", a bucket count, or one pair [fraction of the gradient, "
+               "fraction of the compute time after which it is ready] per bucket, such as [[0.5, "
+               "0.6], [0.5, 1]], got %1",
+            {shortText(*value)}));
 }
 Json jsonOf(const Buckets& buckets) {
     if (!buckets.listed.empty())
@@ -102,12 +104,14 @@ void readValue(ObjectReader& reader, std::string_view name, Units& out) {
         return;
     if (!value->is_array())
         return reader.fault(name,
-            "must be \"layers\" or a list with three fractions per weight group: [size, forward "
-            "time, backward time], such as [[0.5, 0.2, 0.3], [0.5, 0.2, 0.3]], got "
-                + shortText(*value));
+            phrase(
+                "must be \"layers\" or a list with three fractions per weight group: [size, "
+                "forward time, backward time], such as [[0.5, 0.2, 0.3], [0.5, 0.2, 0.3]], got %1",
+                {shortText(*value)}));
     readTriples(reader, name,
-        "[size, forward time, backward time], as fractions of the model size and of the compute "
-        "time per batch",
+        translatable("[size, forward time, backward time], as fractions of the model size and of "
+                     "the compute "
+                     "time per batch"),
         out.listed);
 }
 Json jsonOf(const Units& units) {
@@ -125,15 +129,16 @@ void readValue(ObjectReader& reader, std::string_view name, LayerTimes& out) {
     const json* value = reader.take(name);
     if (!value || isText(*value, "flops"))
         return;
-    constexpr const char* triple
-        = "[forward, input gradient, weight gradient], as fractions of the compute time";
+    constexpr const char* triple = translatable(
+        "[forward, input gradient, weight gradient], as fractions of the compute time");
     out.equal = isText(*value, "equal");
     if (value->is_array() && !value->empty())
         readTriples(reader, name, triple, out.listed);
     else if (!out.equal)
         reader.fault(name,
-            std::string(R"(must be "flops", "equal", or a list with one entry per layer: )")
-                + triple + ", such as [[1, 1, 1], [2, 2, 2]], got " + shortText(*value));
+            phrase("must be \"flops\", \"equal\", or a list with one entry per layer: %1, such as "
+                   "[[1, 1, 1], [2, 2, 2]], got %2",
+                {phrase(triple), shortText(*value)}));
 }
 Json jsonOf(const LayerTimes& times) {
     return times.listed.empty() ? Json(times.equal ? "equal" : "flops") : Json(times.listed);
@@ -148,7 +153,7 @@ void checkValue(
 void readValue(ObjectReader& reader, std::string_view name, std::optional<StageLayers>& out) {
     out.reset();
     if (const json* value = reader.take(name); value && !value->is_null())
-        readCounts(reader, name, "layers", out.emplace().counts);
+        readCounts(reader, name, translatable("layers"), out.emplace().counts);
 }
 Json jsonOf(const StageLayers& stages) {
     return stages.counts;
@@ -167,7 +172,7 @@ void readValue(ObjectReader& reader, std::string_view name, Clip& out) {
     if (ends.size() == 2)
         out = {ends[0], ends[1]};
     else if (!ends.empty())
-        reader.fault(name, "must be two numbers [lowest, highest] in seconds, or null");
+        reader.fault(name, phrase("must be two numbers [lowest, highest] in seconds, or null"));
 }
 Json jsonOf(const Clip& clip) {
     return clip == Clip{} ? Json(Json::value_t::discarded) : Json::array({clip.lowS, clip.highS});
@@ -185,12 +190,12 @@ void readValue(ObjectReader& reader, std::string_view name, std::optional<Allred
         return;
     if (!value->contains("workers") || !value->contains("rows"))
         return reader.fault(name,
-            R"(must be {"workers": N, "rows": [[bytes, seconds], ...]} or null, got )"
-                + shortText(*value));
+            phrase("must be {\"workers\": N, \"rows\": [[bytes, seconds], ...]} or null, got %1",
+                {shortText(*value)}));
     ObjectReader inside = reader.inside(*value, name);
     AllreduceTable& table = out.emplace();
     inside.read("workers", table.workers);
-    readPairs(inside, "rows", "[bytes, seconds]", table.rows);
+    readPairs(inside, "rows", translatable("[bytes, seconds]"), table.rows);
     inside.finish();
 }
 
@@ -203,31 +208,31 @@ void checkValue(
     faults.number(path + ".workers", table.workers, {2, 1e6, Unit::Workers});
     const std::string rows = path + ".rows";
     if (table.rows.empty())
-        faults.add(rows, "must have at least one row [bytes, seconds]");
+        faults.add(rows, phrase("must have at least one row") + cliOnly(" [bytes, seconds]"));
     checkPairs(
         faults, rows, table.rows, {1, 1e13, Unit::Bytes}, {1e-9, longestSeconds, Unit::Seconds});
     for (std::size_t i = 1; i < table.rows.size(); ++i)
         if (table.rows[i].first <= table.rows[i - 1].first)
             return faults.add(indexed(rows, i),
-                "must have more bytes than the row before it: sort the rows by size and list each "
-                "size once");
+                phrase("must have more bytes than the row before it: sort the rows by size and "
+                       "list each size once"));
 }
 
 void readValue(ObjectReader& reader, std::string_view name, std::vector<int>& layers) {
-    readCounts(reader, name, "neurons", layers);
+    readCounts(reader, name, translatable("neurons"), layers);
 }
 void checkValue(FaultList& faults, const std::string& path, const std::vector<int>& layers,
     const Allowed& range) {
     if (layers.size() < 2 || layers.size() > 32)
         return faults.add(path,
-            "must list 2 to 32 layers, starting with the input layer, got "
-                + std::to_string(layers.size()));
+            phrase("must list 2 to 32 layers, starting with the input layer, got %1",
+                {layers.size()}));
     for (std::size_t i = 0; i < layers.size(); ++i)
         faults.number(indexed(path, i), layers[i], range);
     const bool inRange = std::ranges::all_of(layers, [&](int width) { return range.holds(width); });
     if (const std::int64_t count = parameterCount(layers); inRange && count > mostParameters)
         faults.add(path,
-            "must define a model with at most 64,000,000 parameters, got " + std::to_string(count));
+            phrase("must define a model with at most 64,000,000 parameters, got %1", {count}));
 }
 
 void readValue(
@@ -249,13 +254,13 @@ void checkValue(FaultList& faults, const std::string& path,
     const std::vector<std::vector<double>>& table, const Allowed& range) {
     for (std::size_t i = 0; i < table.size(); ++i) {
         if (table[i].empty())
-            faults.add(indexed(path, i), "must hold at least one time in seconds");
+            faults.add(indexed(path, i), phrase("must hold at least one time in seconds"));
         checkValue(faults, indexed(path, i), table[i], range);
     }
 }
 
 void readValue(ObjectReader& reader, std::string_view name, Pairs& decay) {
-    readPairs(reader, name, "[epoch, factor]", decay);
+    readPairs(reader, name, translatable("[epoch, factor]"), decay);
 }
 void checkValue(
     FaultList& faults, const std::string& path, const Pairs& decay, const Allowed& range) {
@@ -273,7 +278,8 @@ void readRest(ObjectReader& reader, PlannedFault& out) {
         moment.finish();
     }
     if (out.step.has_value() == out.clusterS.has_value())
-        reader.fault("at", "must be {\"step\": n}, {\"round\": n} or {\"cluster_s\": seconds}");
+        reader.fault(
+            "at", phrase("must be {\"step\": n}, {\"round\": n} or {\"cluster_s\": seconds}"));
 }
 Json beginOf(const PlannedFault& fault) {
     return {{"at",
@@ -293,13 +299,13 @@ void readRest(ObjectReader& reader, PlannedChange& out) {
         moment.read("cluster_s", out.clusterS);
         moment.finish();
     } else {
-        reader.fault("at", "must be {\"cluster_s\": seconds}");
+        reader.fault("at", phrase("must be {\"cluster_s\": seconds}"));
     }
     reader.read("path", out.path);
     if (const json* value = reader.take("value"))
         out.value = value->dump(-1, ' ', false, json::error_handler_t::replace);
     else
-        reader.fault("value", "is required: specify the value that the setting changes to");
+        reader.fault("value", phrase("is required: specify the value that the setting changes to"));
 }
 Json beginOf(const PlannedChange& change) {
     Json value = parsedJsonIfAny(change.value);

@@ -59,11 +59,10 @@ void eachItem(ObjectReader& reader, std::string_view name, Read read) {
     if (!list)
         return;
     if (!list->is_array())
-        return reader.notAList(name, "a list", *list);
+        return reader.notAList(name, translatable("a list"), *list);
     if (list->size() > mostEntries)
-        return reader.fault(name,
-            "must have at most " + std::to_string(mostEntries) + " entries, got "
-                + std::to_string(list->size()));
+        return reader.fault(
+            name, phrase("must have at most %1 entries, got %2", {mostEntries, list->size()}));
     for (std::size_t i = 0; i < list->size(); ++i)
         read((*list)[i], indexed(std::string(name), i));
 }

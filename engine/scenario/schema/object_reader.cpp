@@ -34,20 +34,20 @@ std::string shortName(const std::string& name) {
     return quoted.ends_with('"') ? quoted.substr(1, quoted.size() - 2) : quoted.substr(1);
 }
 
-std::string typeName(const json& value) {
+Phrase typeName(const json& value) {
     switch (value.type()) {
     case json::value_t::null:
         return "null";
     case json::value_t::boolean:
-        return "true or false";
+        return phrase("true or false");
     case json::value_t::string:
-        return "a string";
+        return phrase("a string");
     case json::value_t::array:
-        return "a list";
+        return phrase("a list");
     case json::value_t::object:
-        return "an object";
+        return phrase("an object");
     default:
-        return "a number";
+        return phrase("a number");
     }
 }
 
@@ -67,12 +67,12 @@ static std::string listExample(std::string_view name, const char* otherwise) {
 }
 
 /// ", such as {...}" for an element of a list of objects, such as "cluster.stragglers[0]".
-static std::string elementExample(const std::string& path) {
+static Phrase elementExample(const std::string& path) {
     const std::string last = path.substr(path.rfind('.') + 1);
     const std::string list = listExample(last.substr(0, last.find('[')), "");
     if (!path.ends_with(']') || !list.starts_with("[{"))
         return " {...}";
-    return ", such as " + list.substr(1, std::min(list.find("},{"), list.size() - 2));
+    return phrase(", such as %1", {list.substr(1, std::min(list.find("},{"), list.size() - 2))});
 }
 
 ObjectReader::ObjectReader(const json& value, std::string path, std::vector<Fault>& faults)
@@ -81,7 +81,8 @@ ObjectReader::ObjectReader(const json& value, std::string path, std::vector<Faul
     , m_faults(faults) {
     if (!value.is_object())
         m_faults.push_back({m_path,
-            "must be an object in braces" + elementExample(m_path) + ", got " + typeName(value)});
+            phrase("must be an object in braces%1, got %2",
+                {elementExample(m_path), typeName(value)})});
 }
 
 std::string ObjectReader::pathOf(std::string_view name) const {
@@ -92,7 +93,7 @@ ObjectReader ObjectReader::inside(const json& value, std::string_view name) cons
     return {value, pathOf(name), m_faults};
 }
 
-void ObjectReader::fault(std::string_view name, std::string sentence) {
+void ObjectReader::fault(std::string_view name, Phrase sentence) {
     m_faults.push_back({pathOf(name), std::move(sentence)});
 }
 
@@ -109,7 +110,7 @@ void ObjectReader::read(std::string_view name, double& out) {
     if (value && value->is_number())
         out = value->get<double>();
     else if (value)
-        fault(name, "must be a number, got " + typeName(*value));
+        fault(name, phrase("must be a number, got %1", {typeName(*value)}));
 }
 
 void ObjectReader::read(std::string_view name, bool& out) {
@@ -117,7 +118,7 @@ void ObjectReader::read(std::string_view name, bool& out) {
     if (value && value->is_boolean())
         out = value->get<bool>();
     else if (value)
-        fault(name, "must be true or false, got " + typeName(*value));
+        fault(name, phrase("must be true or false, got %1", {typeName(*value)}));
 }
 
 void ObjectReader::read(std::string_view name, std::string& out) {
@@ -125,7 +126,7 @@ void ObjectReader::read(std::string_view name, std::string& out) {
     if (value && value->is_string())
         out = value->get<std::string>();
     else if (value)
-        fault(name, "must be a quoted string, got " + typeName(*value));
+        fault(name, phrase("must be a quoted string, got %1", {typeName(*value)}));
 }
 
 void ObjectReader::read(std::string_view name, std::uint64_t& out) {
@@ -138,7 +139,8 @@ void ObjectReader::read(std::string_view name, std::uint64_t& out) {
         out = static_cast<std::uint64_t>(value->get<double>());
     else if (value)
         fault(name,
-            "must be a whole number from 0 to 18446744073709551615, got " + shortText(*value));
+            phrase("must be a whole number from 0 to 18446744073709551615, got %1",
+                {shortText(*value)}));
 }
 
 void ObjectReader::read(std::string_view name, std::vector<double>& out) {
@@ -151,19 +153,19 @@ void ObjectReader::notAList(std::string_view name, const char* wanted, const jso
     const std::string example
         = listExample(name, hasNumbers ? "[0.02,0.04]" : "[[0.02,0.04],[0.04,0.02]]");
     fault(name,
-        std::string("must be ") + wanted + " in brackets, such as " + example + ", got "
-            + typeName(value));
+        phrase("must be %1 in brackets, such as %2, got %3",
+            {phrase(wanted), example, typeName(value)}));
 }
 
 void ObjectReader::numbers(const json& list, const std::string& name, std::vector<double>& out) {
     if (!list.is_array())
-        return notAList(name, "a list of numbers", list);
+        return notAList(name, translatable("a list of numbers"), list);
     out.clear();
     for (const json& item : list) {
         if (!item.is_number())
             return fault(name + "[" + std::to_string(out.size()) + "]",
-                "must be a number, as in " + listExample(name, "[0.02,0.04]") + ", got "
-                    + typeName(item));
+                phrase("must be a number, as in %1, got %2",
+                    {listExample(name, "[0.02,0.04]"), typeName(item)}));
         out.push_back(item.get<double>());
     }
 }
@@ -176,8 +178,8 @@ std::optional<double> ObjectReader::wholeNumber(std::string_view name, double lo
     if (number >= low && number <= high && std::trunc(number) == number)
         return number;
     fault(name,
-        "must be a whole number, got "
-            + (value->is_number() ? shortText(*value) : typeName(*value)));
+        phrase("must be a whole number, got %1",
+            {(value->is_number() ? Phrase(shortText(*value)) : typeName(*value))}));
     return std::nullopt;
 }
 
@@ -186,23 +188,25 @@ void ObjectReader::unknownWord(std::string_view name, const std::string& text,
     std::string available;
     for (const std::string& word : words)
         available += (available.empty() ? "" : ", ") + word;
-    std::string hint = ".";
-    if (const std::string_view note = unsupportedFeatureNote(text); !note.empty())
-        hint = ". " + std::string(note) + '.';
+    Phrase hint = ".";
+    if (const Phrase note = unsupportedFeatureNote(text); !note.empty())
+        hint = ". " + note + '.';
     else if (const std::string likely = likelyName(text, words); !likely.empty())
-        hint = "; did you mean \"" + likely + "\"?";
+        hint = phrase("; did you mean %1?", {'"' + likely + '"'});
     if (reserved)
-        fault(name, shortText(text) + " is not available in this version; available: " + available);
+        fault(name,
+            phrase("%1 is not available in this version; available: %2",
+                {shortText(text), available}));
     else
-        fault(name, shortText(text) + " is not known" + hint + " Available: " + available);
+        fault(name, phrase("%1 is not known%2 Available: %3", {shortText(text), hint, available}));
 }
 
 void ObjectReader::only(std::string_view name, const json& available) {
     const json* value = take(name);
     if (value && *value != available)
         fault(name,
-            shortText(*value)
-                + " is not available in this version; available: " + jsonText(available));
+            phrase("%1 is not available in this version; available: %2",
+                {shortText(*value), jsonText(available)}));
 }
 
 void ObjectReader::finish(bool isScenario) {
@@ -216,9 +220,9 @@ void ObjectReader::finish(bool isScenario) {
         if (++unknown > 20)
             return;
         fault(shortName(key),
-            isScenario || m_known.empty()
-                ? unknownFieldError(m_path, key, m_known)
-                : "is not a known field; the closest is \"" + nearestName(key, m_known) + '"');
+            isScenario || m_known.empty() ? unknownFieldError(m_path, key, m_known)
+                                          : phrase("is not a known field; the closest is \"%1\"",
+                                              {nearestName(key, m_known)}));
     }
 }
 

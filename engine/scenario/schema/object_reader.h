@@ -21,7 +21,7 @@ std::string shortText(const nlohmann::json& value);
 /// A field name from outside, in plain characters and cut to a length that fits a sentence.
 std::string shortName(const std::string& name);
 /// "a number", "a text", "a list" ...: for "must be a number, is a text".
-std::string typeName(const nlohmann::json& value);
+Phrase typeName(const nlohmann::json& value);
 
 /// Reads the fields of one JSON object. A field that is absent keeps its default; a field that
 /// cannot be read leaves a fault and keeps its default; finish() reports the fields that nobody
@@ -50,7 +50,7 @@ public:
     const nlohmann::json* take(std::string_view name);
     /// For an object in this one, whose faults are kept with those of this one.
     ObjectReader inside(const nlohmann::json& value, std::string_view name) const;
-    void fault(std::string_view name, std::string sentence);
+    void fault(std::string_view name, Phrase sentence);
     /// A fault with an example of the field. `wanted`: "a list of numbers".
     void notAList(std::string_view name, const char* wanted, const nlohmann::json& value);
     std::string pathOf(std::string_view name) const;
@@ -117,7 +117,7 @@ void ObjectReader::read(std::string_view name, std::optional<Value>& out) {
     if (value && value->is_number())
         read(name, out.emplace());
     else if (value && !value->is_null())
-        fault(name, "must be a number or null, got " + typeName(*value));
+        fault(name, phrase("must be a number or null, got %1", {typeName(*value)}));
 }
 
 } // namespace ringside

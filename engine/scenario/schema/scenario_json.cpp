@@ -77,16 +77,16 @@ std::optional<PythonCode> takePythonCode(json& scenario, std::vector<Fault>& fau
         try {
             code.trace = std::make_shared<ScriptTrace>(scriptTraceFromJson(*trace));
         } catch (const Error& error) {
-            reader.fault("trace", std::string("is damaged: ") + error.what());
+            reader.fault("trace", phrase("is damaged") + cliOnly(std::string(": ") + error.what()));
         }
     }
     reader.finish();
     FaultList limits;
     limits.text("python.file_name", code.fileName, line(255));
     if (code.fileName.empty() || code.fileName.find('/') != std::string::npos)
-        limits.add("python.file_name", "must be a name without a folder, such as ring.py");
+        limits.add("python.file_name", phrase("must be a name without a folder, such as ring.py"));
     if (code.source.size() > maxPythonSourceBytes)
-        limits.add("python.source", "must not exceed 1 MiB");
+        limits.add("python.source", phrase("must not exceed 1 MiB"));
     for (Fault& fault : limits.take())
         faults.push_back(std::move(fault));
     return code;
@@ -159,7 +159,7 @@ std::string_view scenarioIn(std::string_view text) {
         return text;
     const std::size_t begin = text.find(opening);
     if (begin == text.npos)
-        throw FileError("This web page does not contain a Ringside run.");
+        throw FileError(phrase("This web page does not contain a Ringside run."));
     text.remove_prefix(begin + opening.size());
     return text.substr(0, text.find("</script>"));
 }
@@ -174,10 +174,11 @@ Scenario readScenarioFile(const std::string& path, FieldPaths* formerFields, boo
         locateData(scenario.data, path);
         return scenario;
     } catch (const ScenarioError&) {
-        if (const std::string_view content = tableLikeContent(embedded); !content.empty())
+        if (const Phrase content = tableLikeContent(embedded); !content.empty())
             throw ScenarioError("",
-                path + " is not a scenario; it holds " + std::string(content)
-                    + ". To train on a table, save it as CSV with the extension .csv.");
+                phrase("%1 is not a scenario; it holds %2. To train on a table, save it as CSV "
+                       "with the extension .csv.",
+                    {path, content}));
         throw;
     }
 }

@@ -14,7 +14,7 @@ using nlohmann::ordered_json;
 
 namespace {
 
-[[noreturn]] void refuse(std::string path, std::string sentence) {
+[[noreturn]] void refuse(std::string path, Phrase sentence) {
     throw ScenarioError({Fault{std::move(path), std::move(sentence)}});
 }
 
@@ -36,8 +36,8 @@ std::size_t indexOf(const std::string& key, const json& list, const std::string&
     const std::size_t index = digits ? std::stoul(key) : list.size() + 1;
     if (index > list.size())
         refuse(path,
-            "has no entry \"" + shortName(key) + "\". Indices start at 0; use index "
-                + std::to_string(list.size()) + " to append an entry");
+            phrase("has no entry \"%1\". Indices start at 0; use index %2 to append an entry",
+                {shortName(key), list.size()}));
     return index;
 }
 
@@ -52,16 +52,18 @@ json& member(json& value, const std::string& key, const std::string& path) {
     }
     if (!value.is_object() && !value.is_null())
         refuse(path,
-            "cannot set the nested field \"" + shortName(key)
-                + "\", because this setting is not an object but " + typeName(value));
+            phrase(
+                "cannot set the nested field \"%1\", because this setting is not an object but %2",
+                {shortName(key), typeName(value)}));
     return value[key];
 }
 
 void assign(json& root, std::string_view assignment) {
     const std::size_t equals = assignment.find('=');
     if (equals == std::string_view::npos || equals == 0)
-        refuse(
-            "", "A setting must look like cluster.workers=8, got " + shortText(json(assignment)));
+        refuse("",
+            phrase("A setting must look like cluster.workers=8, got %1",
+                {shortText(json(assignment))}));
     const auto [path, value]
         = typedSetting(assignment.substr(0, equals), assignment.substr(equals + 1));
 

@@ -214,7 +214,7 @@ bool isLiveField(std::string_view path) {
     });
 }
 
-std::string notLive(const std::string& path) {
+Phrase notLive(const std::string& path) {
     std::vector<std::string> live;
     for (const Setting& field : settings())
         if (field.changeable == Changeable::Live)
@@ -222,7 +222,8 @@ std::string notLive(const std::string& path) {
     std::string text = shortName(path) + " cannot change during a run; only " + live.front();
     for (std::size_t i = 1; i < live.size(); ++i)
         text += (i + 1 == live.size() ? " and " : ", ") + live[i];
-    return text + " can be changed";
+    return Phrase(text + " can be changed")
+        .inGui(phrase("this setting cannot change during a run"));
 }
 
 const Setting* setting(std::string_view path) {

@@ -49,6 +49,6 @@ Scenario withoutEffect(Scenario, Effect);
 /// "cluster.nodes[0].latency_s".
 bool isLiveField(std::string_view path);
 /// Why a run refuses a change of this field: "... cannot change during a run; ... can".
-std::string notLive(const std::string& path);
+Phrase notLive(const std::string& path);
 
 } // namespace ringside

@@ -126,36 +126,43 @@ constexpr Synonyms synonymTable[]{
 };
 
 /// By lookup key.
-constexpr std::pair<std::string_view, std::string_view> unsupportedFeatures[]{
+constexpr std::pair<std::string_view, const char*> unsupportedFeatures[]{
     {"rmsprop adagrad adadelta lion nesterov amsgrad",
-        "Ringside has the optimizers sgd, adam and adamw; see training.optimizer"},
-    {"adam adamw betas", "See training.optimizer, training.adam_beta1 and training.adam_beta2"},
+        translatable("Ringside has the optimizers sgd, adam and adamw; see training.optimizer")},
+    {"adam adamw betas",
+        translatable("See training.optimizer, training.adam_beta1 and training.adam_beta2")},
     {"stages numstages pp ppsize pipelineparallel pipelineparallelsize pipelinemodelparallelsize",
-        "The number of pipeline stages is cluster.workers / (architecture.data_parallel x "
-        "architecture.tensor_parallel)"},
-    {"microbatchsize", "It is training.batch / architecture.microbatches"},
-    {"gpipe 1f1b zbh1 interleaved", "Use the architecture pipeline and set architecture.schedule"},
-    {"zero1 zero2", "Use the architecture sharded and set architecture.zero_stage"},
+        translatable(
+            "The number of pipeline stages is cluster.workers / (architecture.data_parallel x "
+            "architecture.tensor_parallel)")},
+    {"microbatchsize", translatable("It is training.batch / architecture.microbatches")},
+    {"gpipe 1f1b zbh1 interleaved",
+        translatable("Use the architecture pipeline and set architecture.schedule")},
+    {"zero1 zero2", translatable("Use the architecture sharded and set architecture.zero_stage")},
     {"dropout batchnorm layernorm hidden hiddensize hiddenlayers hiddendim numlayers nlayers",
-        "For a multilayer perceptron, model.layers lists the widths, such as 196-64-10. For a "
-        "transformer, set model.transformer.hidden and model.transformer.layers. Dropout and "
-        "normalization have no setting"},
+        translatable(
+            "For a multilayer perceptron, model.layers lists the widths, such as 196-64-10. For a "
+            "transformer, set model.transformer.hidden and model.transformer.layers. Dropout and "
+            "normalization have no setting")},
     {"experts numexperts ep expertparallel cp contextparallel fp8",
-        "Mixtures of experts, context parallelism and FP8 are not modelled"},
+        translatable("Mixtures of experts, context parallelism and FP8 are not modelled")},
     {"lora qlora peft offload cpuoffload offloadoptimizer hsdp hybridshard",
-        "LoRA, offloading and hybrid sharding are not modelled"},
+        translatable("LoRA, offloading and hybrid sharding are not modelled")},
     {"lrdecay warmupsteps",
-        "The learning rate schedule is set by training.learning_rate_schedule, "
-        "training.warmup_epochs and training.decay"},
-    {"globalbatch globalbatchsize", "training.batch is the batch size per worker"},
+        translatable("The learning rate schedule is set by training.learning_rate_schedule, "
+                     "training.warmup_epochs and training.decay")},
+    {"globalbatch globalbatchsize", translatable("training.batch is the batch size per worker")},
     {"device cuda gpus numgpus numnodes nnodes",
-        "Workers are CPU processes, and cluster.workers sets their number"},
+        translatable("Workers are CPU processes, and cluster.workers sets their number")},
     {"gelu elu selu celu silu prelu rrelu relu6 leakyrelu int4 int16 fp16 bf16 topp",
-        "Ringside does not implement it"},
+        translatable("Ringside does not implement it")},
     {"mnist emnist kmnist",
-        "It is not built in; set data.source to idx and data.path to the folder with its files"},
-    {"diloco", "For DiLoCo, use local-sgd and set architecture.outer.learning_rate"},
-    {"ssp", "For stale synchronous parallel, use ps-async and set architecture.staleness_bound"},
+        translatable("It is not built in; set data.source to idx and data.path to the folder with "
+                     "its files")},
+    {"diloco", translatable("For DiLoCo, use local-sgd and set architecture.outer.learning_rate")},
+    {"ssp",
+        translatable(
+            "For stale synchronous parallel, use ps-async and set architecture.staleness_bound")},
 };
 
 } // namespace
@@ -186,11 +193,11 @@ std::span<const Synonyms> synonyms() {
     return synonymTable;
 }
 
-std::string_view unsupportedFeatureNote(std::string_view name) {
+Phrase unsupportedFeatureNote(std::string_view name) {
     const std::string key = lookupKey(name);
     for (const auto& [names, note] : unsupportedFeatures)
         if (isListedIn(key, names))
-            return note;
+            return phrase(note);
     return {};
 }
 

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/base/phrase.h"
+
 #include <span>
 #include <string>
 #include <string_view>
@@ -26,6 +28,6 @@ struct Synonyms {
 std::span<const Synonyms> synonyms();
 
 /// Explains a field or value that other frameworks have and Ringside lacks; otherwise empty.
-std::string_view unsupportedFeatureNote(std::string_view name);
+Phrase unsupportedFeatureNote(std::string_view name);
 
 } // namespace ringside

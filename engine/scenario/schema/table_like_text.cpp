@@ -29,12 +29,12 @@ bool isJsonTable(const nlohmann::json& value) {
 
 } // namespace
 
-std::string_view tableLikeContent(std::string_view text) {
+Phrase tableLikeContent(std::string_view text) {
     const nlohmann::json value = parsedJsonIfAny(text);
     if (value.is_array())
-        return "a JSON list";
+        return phrase("a JSON list");
     if (value.is_object())
-        return isJsonTable(value) ? "a table in JSON" : "";
+        return isJsonTable(value) ? phrase("a table in JSON") : "";
     const std::size_t lineEnd = text.find('\n');
     if (lineEnd == text.npos)
         return {};
@@ -48,7 +48,7 @@ std::string_view tableLikeContent(std::string_view text) {
     };
     const bool delimited = text.find_first_of("{}") == text.npos && first.find(':') == first.npos
         && std::ranges::any_of(std::string_view(",;\t"), separates);
-    return delimited ? "delimited text" : "";
+    return delimited ? phrase("delimited text") : "";
 }
 
 } // namespace ringside

@@ -79,10 +79,10 @@ void normalizeNumber(
     const ParsedQuantity parsed = parseQuantity(text, format);
     if (!parsed.error.empty())
         errors.push_back({path,
-            shortText(value) + ' ' + parsed.error
+            shortText(value) + ' ' + Phrase(parsed.error)
                 + (path == "cluster.compute.seconds" && text.find(',') != text.npos
-                        ? ", or a list in brackets"
-                        : "")});
+                        ? phrase(", or a list in brackets")
+                        : Phrase())});
     if (!parsed.value)
         return;
     const double number = *parsed.value;
@@ -108,8 +108,8 @@ bool normalizeAbsent(
             && isListedIn(word, "inf infinity unlimited unbounded"));
     if (field.path == "data.header_line" && word == "none") // pandas means "no header"
         errors.push_back({path,
-            shortText(value)
-                + " is ambiguous; write 0 if there is no header, or auto to infer it"});
+            phrase("%1 is ambiguous; write 0 if there is no header, or auto to infer it",
+                {shortText(value)})});
     else if (field.optional && (none || isListedIn(word, "auto automatic default")))
         value = nullptr;
     else if (none && path == field.path && field.type == SettingType::List
@@ -131,7 +131,7 @@ std::string resolvePath(const std::string& typed, const json& value, std::vector
         && !lookupKey(typed).ends_with('s') && value.is_primitive()
         && parseQuantity(scalarText(value), {}).value >= 1.0)
         errors.push_back(
-            {path, shortText(value) + " is ambiguous; append a unit, such as ms or s"});
+            {path, phrase("%1 is ambiguous; append a unit, such as ms or s", {shortText(value)})});
     return path;
 }
 
@@ -150,7 +150,7 @@ void moveMember(json& object, const std::string& path, const std::string& name,
     }
     if (taken)
         errors.push_back({memberPath(path, shortName(name)),
-            "is an alias of " + memberPath(path, target) + "; keep only one of them"});
+            phrase("is an alias of %1; keep only one of them", {memberPath(path, target)})});
     else
         *slot = std::move(value);
 }
@@ -244,8 +244,9 @@ void requirePairedBrackets(const std::string& path, std::string_view text) {
     for (const std::string_view pair : {"{}", "[]", "()"})
         if (const auto open = std::ranges::count(text, pair[0]) - std::ranges::count(text, pair[1]))
             throw ScenarioError(path,
-                shortText(json(text)) + (open > 0 ? " lacks a closing " : " lacks an opening ")
-                    + pair[open > 0 ? 1 : 0]);
+                phrase(open > 0 ? translatable("%1 lacks a closing %2")
+                                : translatable("%1 lacks an opening %2"),
+                    {shortText(json(text)), pair[open > 0 ? 1 : 0]}));
 }
 
 } // namespace
@@ -285,7 +286,8 @@ std::optional<bool> parseSwitch(std::string_view text) {
 TypedSetting typedSetting(std::string_view path, std::string_view text) {
     const auto opens = [](char c) { return c == '[' || c == '{' || c == '('; };
     if (path.size() > 200 || std::ranges::count_if(text, opens) > 1000)
-        throw ScenarioError(shortName(std::string(path)), "is too long or too deeply nested");
+        throw ScenarioError(
+            shortName(std::string(path)), phrase("is too long or too deeply nested"));
     std::vector<Fault> errors;
     TypedSetting typed;
     const FieldSchema* field = fieldSchema(canonicalFieldPath(path));

@@ -83,7 +83,7 @@ std::int64_t parameterCount(const TransformerSettings& model) {
 
 const TransformerSettings& transformerOf(const Scenario& scenario) {
     if (!scenario.model.transformer)
-        throw Error("The scenario has no transformer.");
+        throw Error(phrase("The scenario has no transformer."));
     return *scenario.model.transformer;
 }
 

@@ -14,16 +14,15 @@ void checkShape(FaultList& faults, const TransformerSettings& model) {
     if (const int total = parameterBytes(model).total();
         model.bytesPerParameter.value_or(total) < total)
         faults.add("model.transformer.bytes_per_parameter",
-            "must be at least " + std::to_string(total)
-                + " for the weights and gradients of this precision");
+            phrase("must be at least %1 for the weights and gradients of this precision", {total}));
     const std::string heads = std::to_string(model.heads);
     if (!model.headWidth && model.hidden % model.heads != 0)
         faults.add("model.transformer.heads",
-            "must divide the hidden size " + std::to_string(model.hidden)
-                + " unless head_dim is set, got " + heads);
+            phrase("must divide the hidden size %1", {model.hidden})
+                + cliOnly(" unless head_dim is set, got " + heads));
     if (const int shared = TransformerShape(model).keyValueHeads; model.heads % shared != 0)
         faults.add("model.transformer.kv_heads",
-            "must divide the " + heads + " attention heads, got " + std::to_string(shared));
+            phrase("must divide the %1 attention heads, got %2", {heads, shared}));
 }
 
 void checkTransformerCluster(FaultList& faults, const Scenario& scenario) {
@@ -31,20 +30,25 @@ void checkTransformerCluster(FaultList& faults, const Scenario& scenario) {
     const ArchitectureSettings& settings = scenario.architecture;
     if (!cluster.gpu || !cluster.gpu->memoryBytes)
         faults.add("cluster.gpu",
-            "is required for a transformer, which every field of model.transformer selects. Use a "
-            "preset such as h100-80, or an object with flops, "
-            "memory_bytes and memory_bytes_per_s");
+            Phrase("is required for a transformer, which every field of model.transformer selects. "
+                   "Use a "
+                   "preset such as h100-80, or an object with flops, "
+                   "memory_bytes and memory_bytes_per_s")
+                .inGui(phrase("a transformer needs a GPU and its memory size")));
     if (cluster.gpu && cluster.gpu->mfu > 0.5
         && transformerOf(scenario).precision == Precision::Float32)
         faults.add("cluster.gpu.mfu",
-            "must be at most 50 % with fp32, which runs at half of the 16-bit peak");
+            phrase("must be at most 50 % with fp32, which runs at half of the 16-bit peak"));
     if (!supportsTransformers(settings.kind))
         faults.add("architecture.kind",
-            "must be ring, sharded, pipeline or tensor for a transformer, got "
-                + std::string(textOf(settings.kind)));
+            Phrase("must be ring, sharded, pipeline or tensor for a transformer, got "
+                + std::string(textOf(settings.kind)))
+                .inGui(phrase("a transformer needs ring allreduce, sharding, pipeline or tensor "
+                              "parallelism")));
     const auto require = [&](bool holds, const char* path, const char* value) {
         if (!holds)
-            faults.add(path, std::string("must be ") + value + " for a transformer");
+            faults.add(path,
+                unsupportedByTransformer(std::string("must be ") + value + " for a transformer"));
     };
     require(
         settings.overlap != Overlap::AcrossSteps, "architecture.overlap", "none or within_step");
@@ -59,18 +63,24 @@ void checkMlpRecomputation(FaultList& faults, const Scenario& scenario) {
     const char* const path = "training.recompute";
     if (scenario.training.recompute == Recompute::Selective)
         faults.add(path,
-            R"("selective" recomputes attention scores, which an MLP does not have; use "full")");
+            Phrase(
+                R"("selective" recomputes attention scores, which an MLP does not have; use "full")")
+                .inGui(phrase("an MLP has no attention scores to recompute selectively")));
     else if (scenario.python)
-        faults.add(path, "is not supported with Python code");
+        faults.add(path, unsupportedByPython("is not supported with Python code"));
     else if (!splitsModel(settings.kind))
         faults.add(path,
-            "needs the architecture pipeline or tensor. For data parallelism, use pipeline with "
-            "architecture.data_parallel equal to the number of workers");
+            Phrase("needs the architecture pipeline or tensor. For data parallelism, use pipeline "
+                   "with "
+                   "architecture.data_parallel equal to the number of workers")
+                .inGui(phrase("needs a transformer, or pipeline or tensor parallelism")));
     else if (hasFeature(settings.kind, HasStages)
         && settings.schedule == PipelineSchedule::ZeroBubbleH1)
         faults.add(path,
-            "cannot be combined with the schedule zb-h1, whose deferred weight gradients need the "
-            "activations that recomputation frees");
+            conflict("architecture.schedule",
+                "cannot be combined with the schedule zb-h1, whose deferred weight gradients need "
+                "the "
+                "activations that recomputation frees"));
 }
 
 } // namespace

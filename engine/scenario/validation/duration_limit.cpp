@@ -120,9 +120,9 @@ std::vector<Fault> durationFaults(const Scenario& scenario) {
     const double days = steps * longStepSeconds(scenario) / day;
     if (!(days <= mostDays))
         faults.add(scenario.training.steps ? "training.steps" : "training.epochs",
-            "would make the run last up to " + numberText(std::ceil(days))
-                + " days of emulated cluster time; at most " + numberText(mostDays)
-                + " days are supported. Use fewer steps, shorter compute times or faster links");
+            phrase("would make the run last up to %1 days of emulated cluster time; at most %2 "
+                   "days are supported. Use fewer steps, shorter compute times or faster links",
+                {quantity(std::ceil(days)), quantity(mostDays)}));
     return faults.take();
 }
 

@@ -23,19 +23,24 @@ void compareOverlap(FaultList& faults, const ArchitectureSettings& architecture)
         : unsigned(OverlapsBuckets | OverlapsOtherwise);
     if (!hasFeature(kind, overlaps))
         faults.add("architecture.overlap",
-            word + " is available with " + idsWithFeature(overlaps) + ", not with "
-                + std::string(textOf(kind)));
+            unsupportedBy(kind,
+                word + " is available with " + idsWithFeature(overlaps) + ", not with "
+                    + std::string(textOf(kind))));
     if (familyOf(kind) == Family::Gossip && architecture.mix == Mix::AdaptThenCombine)
         faults.add("architecture.overlap",
-            word
-                + " cannot be combined with the gossip order adapt_then_combine, which has nothing "
-                  "to send until computation ends; turn overlap off or change the gossip order");
+            conflict("architecture.mix",
+                word
+                    + " cannot be combined with the gossip order adapt_then_combine, which has "
+                      "nothing "
+                      "to send until computation ends; turn overlap off or change the gossip "
+                      "order"));
     double sum = 0;
     for (const auto& [fraction, ready] : architecture.buckets.listed)
         sum += fraction;
     if (!architecture.buckets.listed.empty() && std::abs(sum - 1) > 1e-9)
         faults.add("architecture.buckets",
-            "must cover the whole model: the fractions must add up to 1, got " + numberText(sum));
+            phrase("must cover the whole model: the fractions must add up to 1, got %1",
+                {quantity(sum)}));
 }
 
 /// Whole messages leave in the order in which they came; else a network interface has a queue for
@@ -48,19 +53,21 @@ void compareTransmit(FaultList& faults, const Scenario& scenario) {
     const std::string order = '"' + std::string(textOf(a.transmit)) + '"';
     if (scenario.cluster.sharing == Sharing::Fifo)
         faults.add("architecture.transmit",
-            order
-                + " works only if messages are split into packets. Set "
-                  "cluster.sharing to \"fair\", or choose another send order");
+            conflict("cluster.sharing",
+                order
+                    + " works only if messages are split into packets. Set "
+                      "cluster.sharing to \"fair\", or choose another send order"));
     const std::size_t units = unitsOf(scenario).size();
     const auto peers
         = static_cast<std::size_t>(std::max(scenario.cluster.workers, serverCount(scenario)));
     if (topologyOf(a.kind) != Topology::Ring && units * peers > mostQueues)
         faults.add("architecture.transmit",
-            "there are too many units (weight groups) for " + order + " with "
-                + std::string(textOf(a.kind))
-                + ": units "
-                  "times workers must be at most 60,000, got "
-                + std::to_string(units * peers));
+            conflict("architecture.units",
+                "there are too many units (weight groups) for " + order + " with "
+                    + std::string(textOf(a.kind))
+                    + ": units "
+                      "times workers must be at most 60,000, got "
+                    + std::to_string(units * peers)));
 }
 
 /// The units are all of the model, and all of the work.
@@ -75,20 +82,20 @@ void compareUnits(FaultList& faults, const Scenario& scenario) {
     }
     if (std::abs(weights - 1) > 1e-9)
         faults.add("architecture.units",
-            "must cover the whole model: the fractions must add up to 1, got "
-                + numberText(weights));
+            phrase("must cover the whole model: the fractions must add up to 1, got %1",
+                {quantity(weights)}));
     if (std::abs(work - 1) > 1e-9)
         faults.add("architecture.units",
-            "must cover the whole compute time: forward and backward fractions must add up to 1, "
-            "got "
-                + numberText(work));
+            phrase("must cover the whole compute time: forward and backward fractions must add up "
+                   "to 1, got %1",
+                {quantity(work)}));
     const std::vector<ModelUnit> units = unitsOf(scenario);
     for (std::size_t i = 0; !scenario.cluster.gradientBytes && i < units.size(); ++i)
         if (units[i].count == 0)
             return faults.add(indexed("architecture.units", i),
-                "this unit (weight group) is so small that it contains no layer. Enlarge it or use "
-                "fewer units. Layers in the model: "
-                    + std::to_string(scenario.model.layers.size() - 1));
+                phrase("this unit (weight group) is so small that it contains no layer. Enlarge it "
+                       "or use fewer units. Layers in the model: %1",
+                    {scenario.model.layers.size() - 1}));
 }
 
 /// Who sends gradients that can be compressed: other kinds' messages carry sums or weights.
@@ -98,11 +105,13 @@ void compareCompression(FaultList& faults, const ArchitectureSettings& a) {
     const std::string word(textOf(a.compression));
     if (!hasFeature(a.kind, Compresses))
         faults.add("architecture.compression",
-            '"' + word + "\" is available with " + idsWithFeature(Compresses) + ", not with "
-                + std::string(textOf(a.kind)));
+            unsupportedBy(a.kind,
+                '"' + word + "\" is available with " + idsWithFeature(Compresses) + ", not with "
+                    + std::string(textOf(a.kind))));
     else if (a.overlap != Overlap::None)
         faults.add("architecture.compression",
-            '"' + word + "\" cannot be combined with overlap; choose one");
+            conflict("architecture.overlap",
+                '"' + word + "\" cannot be combined with overlap; choose one"));
 }
 
 void compareGradientBits(FaultList& faults, const Scenario& scenario) {
@@ -110,16 +119,20 @@ void compareGradientBits(FaultList& faults, const Scenario& scenario) {
     if (bits == 32)
         return;
     if (bits != 16)
-        faults.add("cluster.gradient_bits", "must be 16 or 32, got " + std::to_string(bits));
+        faults.add("cluster.gradient_bits", phrase("must be 16 or 32, got %1", {bits}));
     else if (scenario.model.transformer)
         faults.add("cluster.gradient_bits",
-            "does not apply to a transformer, whose mixed precision is fixed");
+            unsupportedByTransformer(
+                "does not apply to a transformer, whose mixed precision is fixed"));
     else if (!scenario.cluster.gradientBytes)
         faults.add("cluster.gradient_bits",
-            "can be 16 only if cluster.gradient_bytes is set, because the MLP trains with 32 bits");
+            needsSetting("cluster.gradient_bytes",
+                "can be 16 only if cluster.gradient_bytes is set, because the MLP trains with 32 "
+                "bits"));
     else if (scenario.architecture.compression != Compression::None)
         faults.add("cluster.gradient_bits",
-            "16-bit gradients cannot be combined with compression; choose one");
+            conflict("architecture.compression",
+                "16-bit gradients cannot be combined with compression; choose one"));
 }
 
 } // namespace

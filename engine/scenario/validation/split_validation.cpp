@@ -3,6 +3,7 @@
 
 #include "engine/scenario/architectures.h"
 #include "engine/scenario/partition/model_partition.h"
+#include "engine/scenario/schema/fault_list.h"
 #include "engine/scenario/schema/object_reader.h"
 #include "engine/scenario/schema/words.h"
 #include "engine/scenario/transformer/transformer.h"
@@ -25,13 +26,12 @@ SplitError workerError(const Scenario& scenario, const ParallelGrid& grid) {
     const int workers = scenario.cluster.workers;
     if (workers % grid.replicas != 0)
         return Fault{"architecture.data_parallel",
-            to_string(workers) + " workers cannot be split evenly into " + to_string(grid.replicas)
-                + " replicas"};
+            phrase("%1 workers cannot be split evenly into %2 replicas", {workers, grid.replicas})};
     if (workers != grid.workers())
         return Fault{"architecture.tensor_parallel",
-            "the " + to_string(workers / grid.replicas)
-                + " workers of a replica cannot be split evenly into stages of "
-                + to_string(grid.tensorRanks) + " tensor ranks"};
+            phrase(
+                "the %1 workers of a replica cannot be split evenly into stages of %2 tensor ranks",
+                {workers / grid.replicas, grid.tensorRanks})};
     return std::nullopt;
 }
 
@@ -45,19 +45,20 @@ SplitError tensorError(const Scenario& scenario, const ParallelGrid& grid) {
             return std::nullopt;
         return Fault{
             model->keyValueHeads ? "model.transformer.kv_heads" : "model.transformer.heads",
-            to_string(heads) + " heads cannot be split evenly among " + to_string(grid.tensorRanks)
-                + " tensor ranks"};
+            phrase("%1 heads cannot be split evenly among %2 tensor ranks",
+                {heads, grid.tensorRanks})};
     }
     if (layerCount(scenario) % 2 != 0)
         return Fault{"model.layers",
-            "tensor parallelism splits pairs of layers, but the model has "
-                + to_string(layerCount(scenario)) + "; add or remove a hidden layer"};
+            phrase("tensor parallelism splits pairs of layers, but the model has %1; add or remove "
+                   "a hidden layer",
+                {layerCount(scenario)})};
     for (std::size_t hidden = 1; hidden < widths.size(); hidden += 2)
         if (widths[hidden] < grid.tensorRanks)
             return Fault{"model.layers[" + to_string(hidden) + ']',
-                to_string(widths[hidden]) + " hidden units cannot be split among "
-                    + to_string(grid.tensorRanks) + " tensor ranks; use a width of at least "
-                    + to_string(grid.tensorRanks)};
+                phrase("%1 hidden units cannot be split among %2 tensor ranks; use a width of at "
+                       "least %2",
+                    {widths[hidden], grid.tensorRanks})};
     return std::nullopt;
 }
 
@@ -66,37 +67,37 @@ SplitError stageError(const Scenario& scenario, const ParallelGrid& grid) {
     const int layers = layerCount(scenario), unit = isMlp ? grid.layersPerBlock() : 1,
               needed = grid.chunks() * unit;
     const std::optional<StageLayers>& listed = scenario.architecture.stageLayers;
-    const std::string stages
-        = to_string(grid.chunks()) + (grid.virtualStages > 1 ? " virtual stages" : " stages");
+    const Phrase stages = grid.virtualStages > 1 ? phrase("%1 virtual stages", {grid.chunks()})
+                                                 : phrase("%1 stages", {grid.chunks()});
     if (grid.schedule == PipelineSchedule::Interleaved && grid.stages == 1)
-        return Fault{"architecture.schedule", R"("interleaved" needs at least 2 pipeline stages)"};
+        return Fault{
+            "architecture.schedule", phrase("\"interleaved\" needs at least 2 pipeline stages")};
     if (layers < needed && !isMlp && !listed)
         return Fault{"model.transformer.layers",
-            stages + " need at least " + to_string(needed) + " layers, but the model has "
-                + to_string(layers)};
+            phrase("%1 need at least %2 layers, but the model has %3", {stages, needed, layers})};
     if (isMlp && needed > maxMlpLayers)
         return Fault{"architecture.data_parallel",
-            stages + " need " + to_string(needed) + " layers, but an MLP has at most "
-                + to_string(maxMlpLayers) + "; use more replicas, or a transformer"};
+            phrase(
+                "%1 need %2 layers, but an MLP has at most %3; use more replicas, or a transformer",
+                {stages, needed, maxMlpLayers})};
     if (layers < needed && isMlp)
         return Fault{"model.layers",
-            stages + " need at least " + to_string(needed) + " layers (" + to_string(needed + 1)
-                + " widths), but the model has " + to_string(layers)};
+            phrase("%1 need at least %2 layers (%3 widths), but the model has %4",
+                {stages, needed, needed + 1, layers})};
     if (!listed || !hasFeature(scenario.architecture.kind, HasStages))
         return std::nullopt;
     const std::string path = "architecture.stage_layers";
     if (std::ssize(listed->counts) != grid.chunks())
         return Fault{path,
-            "must have one entry for each of the " + stages + ", but has "
-                + to_string(listed->counts.size())};
+            phrase("must have one entry for each of the %1, but has %2",
+                {stages, listed->counts.size()})};
     if (const int sum = std::reduce(listed->counts.begin(), listed->counts.end()); sum != layers)
-        return Fault{path,
-            "must add up to the model's " + to_string(layers) + " layers, got " + to_string(sum)};
+        return Fault{path, phrase("must add up to the model's %1 layers, got %2", {layers, sum})};
     if (isMlp && std::ranges::count(listed->counts, 0) > 0)
-        return Fault{path, "must give every stage of an MLP at least 1 layer"};
+        return Fault{path, phrase("must give every stage of an MLP at least 1 layer")};
     if (std::ranges::any_of(listed->counts, [&](int n) { return n % unit != 0; }))
-        return Fault{
-            path, "must list even numbers, because tensor parallelism splits pairs of layers"};
+        return Fault{path,
+            phrase("must list even numbers, because tensor parallelism splits pairs of layers")};
     return std::nullopt;
 }
 
@@ -105,13 +106,12 @@ SplitError microbatchError(const Scenario& scenario, const ParallelGrid& grid) {
     if (hasFeature(scenario.architecture.kind, HasStages)
         && scenario.training.batch % grid.microbatches != 0)
         return Fault{path,
-            "a batch of " + to_string(scenario.training.batch)
-                + " samples cannot be split evenly into " + to_string(grid.microbatches)
-                + " micro-batches"};
+            phrase("a batch of %1 samples cannot be split evenly into %2 micro-batches",
+                {scenario.training.batch, grid.microbatches})};
     if (grid.schedule == PipelineSchedule::Interleaved && grid.microbatches % grid.stages != 0)
         return Fault{path,
-            "must be a multiple of the " + to_string(grid.stages)
-                + " stages for the interleaved schedule, got " + to_string(grid.microbatches)};
+            phrase("must be a multiple of the %1 stages for the interleaved schedule, got %2",
+                {grid.stages, grid.microbatches})};
     return std::nullopt;
 }
 
@@ -209,15 +209,15 @@ SplitError layerTimesError(const Scenario& scenario) {
         return std::nullopt;
     if (std::ssize(listed) != layerCount(scenario))
         return Fault{"architecture.layer_times",
-            "must have one entry for each of the model's " + to_string(layerCount(scenario))
-                + " layers, but has " + to_string(listed.size())};
+            phrase("must have one entry for each of the model's %1 layers, but has %2",
+                {layerCount(scenario), listed.size()})};
     double sum = 0;
     for (const auto& [forward, input, weight] : listed)
         sum += forward + input + weight;
     if (std::abs(sum - 1) > 1e-9)
         return Fault{"architecture.layer_times",
-            "must cover the whole compute time: the fractions must add up to 1, got "
-                + numberText(sum)};
+            phrase("must cover the whole compute time: the fractions must add up to 1, got %1",
+                {quantity(sum)})};
     return std::nullopt;
 }
 
@@ -242,26 +242,32 @@ std::vector<Fault> splitContradictions(const Scenario& scenario) {
     std::vector<Fault> errors;
     const ArchitectureSettings& a = scenario.architecture;
     if (scenario.model.transformer && !supportsTransformers(a.kind))
-        return {{"architecture.kind", "a transformer needs ring, sharded, pipeline or tensor"}};
+        return {{"architecture.kind",
+            unsupportedByTransformer("a transformer needs ring, sharded, pipeline or tensor")}};
     if (!splitsModel(a.kind))
         return errors;
     const std::string unsupported = "is not supported with " + std::string(textOf(a.kind));
     if (SplitError error = splitError(scenario))
         errors.push_back({error->path,
-            error->sentence + ". The nearest valid split has "
-                + changedFields(a, withNearestValidSplit(scenario))});
+            error->sentence
+                + cliOnly(". The nearest valid split has "
+                    + changedFields(a, withNearestValidSplit(scenario)))});
     if (SplitError error = layerTimesError(scenario))
         errors.push_back(*error);
     if (scenario.cluster.gradientBytes)
         errors.push_back({"cluster.gradient_bytes",
-            unsupported + ", whose message sizes follow from model.layers"});
+            Phrase(unsupported + ", whose message sizes follow from model.layers")
+                .inGui(phrase(
+                    "a model can be split only if its layers are known, not just its size"))});
     if (scenario.training.accumulationSteps > 1
         && (!scenario.model.transformer || hasFeature(a.kind, HasStages)))
         errors.push_back({"training.accumulation_steps",
-            unsupported
-                + (hasFeature(a.kind, HasStages) ? "; a pipeline accumulates gradients over "
-                                                   "architecture.microbatches instead"
-                                                 : "; use a larger training.batch instead")});
+            hasFeature(a.kind, HasStages)
+                ? Phrase(unsupported
+                    + "; a pipeline accumulates gradients over architecture.microbatches instead")
+                      .inGui(
+                          phrase("a pipeline accumulates gradients over its micro-batches instead"))
+                : unsupportedBy(a.kind, unsupported + "; use a larger training.batch instead")});
     return errors;
 }
 

@@ -111,7 +111,9 @@ private slots:
             if (control["id"] == "workers" && globalBatch(changed) > assumedSampleCount(changed))
                 continue; // refused: a step would need more samples than there are
             QVERIFY2(errors.empty(),
-                errors.empty() ? "" : (errors[0].sentence + scenarioToText(changed, -1)).c_str());
+                errors.empty()
+                    ? ""
+                    : (errors[0].sentence.english() + scenarioToText(changed, -1)).c_str());
             QVERIFY(scenarioFromLink(scenarioLink(changed)) == changed);
             request = next;
         }

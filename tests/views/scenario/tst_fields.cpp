@@ -128,7 +128,8 @@ private slots:
                     QVERIFY2(faults.empty(),
                         faults.empty()
                             ? ""
-                            : (choices[i].text.toStdString() + ": " + faults[0].sentence).c_str());
+                            : (choices[i].text.toStdString() + ": " + faults[0].sentence.english())
+                                  .c_str());
                     QCOMPARE(matching(choices, changed), int(i));
                 }
         }

@@ -369,7 +369,7 @@ private slots:
             emit compute->activated(kind);
             const auto changed = edited.back()[0].value<Scenario>();
             const auto faults = validate(changed);
-            QVERIFY2(faults.empty(), faults.empty() ? "" : faults[0].sentence.c_str());
+            QVERIFY2(faults.empty(), faults.empty() ? "" : faults[0].sentence.english().c_str());
         }
     }
 };

@@ -9,7 +9,7 @@
 #include "engine/setup/setting_text.h"
 #include "engine/simulated/simulate.h"
 #include "engine/words/catalog_words.h"
-#include "engine/words/fault_text.h"
+#include "engine/words/error_text.h"
 #include "views/portable/lesson/answer_columns.h"
 
 #include <QCoreApplication>
@@ -189,16 +189,16 @@ std::vector<Choice> settingChoices(
 
 Try simulatedTry(const Scenario& scenario, bool train, const QString& record) {
     if (const std::vector<Fault> errors = validate(scenario); !errors.empty())
-        return {{}, faultText(errors.front())};
+        return {{}, errorText(errors.front())};
     try {
         SimulateOptions options;
         options.recordPath = record.toStdString();
         options.train = train;
         return {RunFacts(simulate(scenario, options)), {}};
     } catch (const ScenarioError& error) {
-        return {{}, faultText(error.faults().front())};
+        return {{}, errorText(error.faults().front())};
     } catch (const Error& error) {
-        return {{}, QString::fromUtf8(error.what())};
+        return {{}, errorText(error)};
     }
 }
 

@@ -5,7 +5,7 @@
 #include "engine/scenario/schema/scenario_json.h"
 #include "engine/setup/choices.h"
 #include "engine/setup/scenario_field.h"
-#include "engine/words/fault_text.h"
+#include "engine/words/error_text.h"
 #include "engine/words/setting_label.h"
 #include "views/portable/lesson/compared_runs.h"
 #include "views/portable/lesson/lesson_parts.h"
@@ -122,7 +122,7 @@ Json tryOf(const std::vector<std::vector<Choice>>& choices, std::size_t number,
         return Json::array({tried.number, settings.valueOf(tried.facts),
             controlWords(scenario, settings.controls()).toStdString(), runs.pairJson(pair)});
     } catch (const ScenarioError& error) {
-        return faultText(error.faults().front()).toStdString();
+        return errorText(error.faults().front()).toStdString();
     }
 }
 

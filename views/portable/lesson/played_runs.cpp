@@ -4,7 +4,7 @@
 #include "engine/base/error.h"
 #include "engine/scenario/schema/scenario_json.h"
 #include "engine/simulated/simulate.h"
-#include "engine/words/fault_text.h"
+#include "engine/words/error_text.h"
 
 #include <algorithm>
 #include <numeric>
@@ -44,7 +44,7 @@ int PlayedRuns::add(const Scenario& scenario, const std::string& record, ShownRo
     const PageRun run = readPageRun(record, m_goesOn, false, {.hidesResults = rounds.hidesResults});
     if (run.empty())
         throw FileError(
-            "Cannot show one of this lesson's runs because that run completed no steps.");
+            phrase("Cannot show one of this lesson's runs because that run completed no steps."));
     m_runs.push_back({hueOf(scenario.architecture.kind),
         pageData(run, request, shareOfPage, [this](double) { return m_goesOn(); }).json});
     return place->second;
@@ -87,7 +87,7 @@ const PlayedRuns::Try& PlayedRuns::tried(const Scenario& scenario, bool train, b
         place->second.number = add(
             scenario, options.recordPath, {manyRounds ? triedContributionRounds : triedRounds});
     } catch (const ScenarioError& error) { // these settings do not go together
-        place->second.fault = faultText(error.faults().front());
+        place->second.fault = errorText(error.faults().front());
     }
     return place->second;
 }

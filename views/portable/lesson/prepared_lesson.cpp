@@ -7,6 +7,7 @@
 #include "engine/scenario/workload.h"
 #include "engine/setup/layout_table.h"
 #include "engine/simulated/simulate.h"
+#include "engine/words/error_text.h"
 #include "engine/words/number_text.h"
 
 #include <QCoreApplication>
@@ -363,7 +364,7 @@ LessonPreparation prepareLesson(const LessonSource& source, const QString& stude
         const Lesson lesson = source.read();
         return {std::make_shared<PreparedLesson>(lesson, student, recordsFor(lesson)), {}};
     } catch (const Error& error) {
-        return {nullptr, QString::fromUtf8(error.what())};
+        return {nullptr, errorText(error)};
     }
 }
 

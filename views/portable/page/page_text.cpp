@@ -10,12 +10,12 @@ namespace ringside {
 
 namespace {
 
-struct Phrase {
+struct PagePhrase {
     const char* name;
     const char* text;
 };
 
-constexpr Phrase frameWords[]{
+constexpr PagePhrase frameWords[]{
     {"language", QT_TRANSLATE_NOOP("PageText", "en")},
     {"stage", QT_TRANSLATE_NOOP("PageText", "Animation")},
     {"playback", QT_TRANSLATE_NOOP("PageText", "Playback")},
@@ -56,7 +56,7 @@ constexpr Phrase frameWords[]{
             "served from a website.")},
 };
 
-constexpr Phrase playerWords[]{
+constexpr PagePhrase playerWords[]{
     {"round", QT_TRANSLATE_NOOP("PageText", "Step %1")},
     {"of", QT_TRANSLATE_NOOP("PageText", "of %1, at %2")},
     {"span-one", QT_TRANSLATE_NOOP("PageText", "cluster time, step %1")},
@@ -85,7 +85,7 @@ constexpr Phrase playerWords[]{
 };
 
 /// Text alternatives of the timeline and the charts. The player fills in the values that it draws.
-constexpr Phrase chartDescriptions[]{
+constexpr PagePhrase chartDescriptions[]{
     {"mean-times",
         QT_TRANSLATE_NOOP(
             "PageText", "On average, a worker computes for %1, sends for %2 and waits for %3.")},
@@ -107,11 +107,11 @@ constexpr Phrase chartDescriptions[]{
 
 PagePhrases pagePhrases() {
     PagePhrases phrases;
-    for (const Phrase& phrase : frameWords)
+    for (const PagePhrase& phrase : frameWords)
         phrases[phrase.name] = PageText::tr(phrase.text);
-    for (const Phrase& phrase : playerWords)
+    for (const PagePhrase& phrase : playerWords)
         phrases[phrase.name] = PageText::tr(phrase.text);
-    for (const Phrase& phrase : chartDescriptions)
+    for (const PagePhrase& phrase : chartDescriptions)
         phrases[phrase.name] = PageText::tr(phrase.text);
     // Labels that the GUI shows too use its translations.
     phrases.insert({{"traffic", StageText::tr("%1 %2 per step")}, {"waited", waitedCaption()},

@@ -1,13 +1,16 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Every validation error has a translated text. Each line of invalid_settings.txt is a built-in
 // scenario and the settings that break it.
+#include "engine/scenario/schema/json_text.h"
 #include "engine/scenario/schema/scenario_json.h"
 #include "engine/scenario/validation/split_validation.h"
-#include "engine/words/fault_text.h"
+#include "engine/words/error_json.h"
+#include "engine/words/error_text.h"
 #include "tests/support/paths.h"
 #include "tests/support/window_texts.h"
 
 #include <QDir>
+#include <QDirIterator>
 #include <QFile>
 #include <QRegularExpression>
 #include <QTest>
@@ -16,7 +19,7 @@
 
 using namespace ringside;
 
-class TestFaultText : public QObject {
+class TestErrorText : public QObject {
     Q_OBJECT
     std::vector<Fault> m_errors;
 
@@ -33,6 +36,13 @@ class TestFaultText : public QObject {
         for (const QString& word : words)
             assignments.push_back(word.toStdString());
         return withUncheckedSettings(scenarioFromJson(example->text), assignments);
+    }
+
+    static QString patternsOf(const Phrase& text) {
+        QString patterns = QString::fromStdString(text.pattern());
+        for (const Phrase& argument : text.arguments())
+            patterns += patternsOf(argument);
+        return patterns;
     }
 
     void add(const std::vector<Fault>& errors) {
@@ -59,17 +69,64 @@ private slots:
         const WindowTexts german("de");
         QStringList wrong;
         for (const Fault& error : m_errors) {
-            if (!hasGuiText(error) || faultText(error).contains(leftover))
-                wrong << faultText(error);
+            if (errorText(error).contains(leftover))
+                wrong << errorText(error);
         }
-        QVERIFY2(wrong.isEmpty(), qPrintable("fault_text.cpp lacks:\n" + wrong.join('\n')));
+        QVERIFY2(wrong.isEmpty(), qPrintable(wrong.join('\n')));
+    }
+
+    void errorsOfAChildProcessKeepTheirTranslation() {
+        const WindowTexts german("de");
+        const ScenarioError error(m_errors);
+        const auto received = errorFromJson(errorToJson(error));
+        QVERIFY(received);
+        QCOMPARE(received->what(), error.what());
+        QCOMPARE(errorText(*received), errorText(error));
+        QVERIFY(!errorFromJson(R"({"ringside_errors":[1]})"));
+    }
+
+    void argumentsAreNotReadAsPatterns() {
+        QCOMPARE(errorText(phrase("%1 could not be moved to %2: %3.", {"%2", "%1", 7})),
+            "%2 could not be moved to %1: 7.");
+    }
+
+    /// Fails if update-translations was not run, or if lupdate missed a pattern.
+    void everyPatternIsTranslated() {
+        const WindowTexts german("de");
+        const QRegularExpression call(
+            R"re(\b(?:phrase|translatable)\(\s*((?:"(?:[^"\\]|\\.)*"\s*)+))re");
+        QStringList missing;
+        int count = 0;
+        for (const char* folder : {"engine", "views"})
+            for (QDirIterator files(sourcePath(folder), {"*.cpp", "*.h"}, QDir::Files,
+                     QDirIterator::Subdirectories);
+                 files.hasNext();)
+                for (const auto& match :
+                    call.globalMatch(read(QDir(sourcePath("")).relativeFilePath(files.next())))) {
+                    const QString literal
+                        = match.captured(1).remove(QRegularExpression(R"("\s*\n\s*")"));
+                    const auto pattern = parsedJson(literal.toStdString()).get<std::string>();
+                    if (german.texts.translate("Engine", pattern.c_str()).isEmpty())
+                        missing << literal;
+                    ++count;
+                }
+        QVERIFY(count > 500);
+        QVERIFY2(missing.isEmpty(), qPrintable(missing.join('\n')));
+    }
+
+    /// ringside-cli has no translator that would resolve them.
+    void engineTextsHaveNoPluralsInParentheses() {
+        for (const char* module : {"engine/answer/", "engine/setup/", "engine/words/"})
+            for (const QString& name : QDir(sourcePath(module)).entryList({"*.cpp"}))
+                QVERIFY2(!read(module + name).contains(QRegularExpression(R"(%n [^"]*\(e?s\))")),
+                    qPrintable(name));
     }
 
     /// Every literal of three words or more in the rules must occur in one of the errors.
     void everyRuleHasACase() {
         QString reported;
         for (const Fault& error : m_errors)
-            reported += QString::fromStdString(error.sentence);
+            reported += QString::fromStdString(error.sentence) + patternsOf(error.sentence);
         QStringList files{
             "plans.cpp", "schema/fault_list.cpp", "transformer/transformer_validation.cpp"},
             missing;
@@ -91,5 +148,5 @@ private slots:
     }
 };
 
-QTEST_GUILESS_MAIN(TestFaultText)
-#include "tst_fault_text.moc"
+QTEST_GUILESS_MAIN(TestErrorText)
+#include "tst_error_text.moc"
