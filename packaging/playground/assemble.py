@@ -69,6 +69,10 @@ def embedded_json(value: object) -> str:
     return json.dumps(value, ensure_ascii=False, separators=(",", ":")).replace("<", "\\u003c")
 
 
+def packed(data: bytes) -> str:
+    return base64.b64encode(gzip.compress(data, mtime=0)).decode()
+
+
 def style(build: Path) -> str:
     colors: dict[str, str] = ask(build, {"op": "colors"}, "en", {})
     player = re.sub(r"{{(\w+)}}", lambda name: colors[name[1]], read("page/style.css"))
@@ -101,9 +105,9 @@ def page(build: Path, emscripten: Path) -> str:
     parts = {
         "style": style(build), "script": script(), "player": read("page/player.html"),
         "side": read("page/side.html"), "licences": html.escape(licences(emscripten)),
-        "catalogs": embedded_json(catalogs), "start": embedded_json(start),
+        "catalogs": packed(embedded_json(catalogs).encode()), "start": embedded_json(start),
         "worker": f"{(build / 'engine.js').read_text()}\n{read('playground/worker.js')}serveRequests(createEngine);",
-        "module": base64.b64encode(gzip.compress(module, mtime=0)).decode(),
+        "module": packed(module),
     }
     for name in ("script", "worker"):
         if re.search("</script|<!--", parts[name], re.IGNORECASE):

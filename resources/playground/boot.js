@@ -32,11 +32,20 @@ function saveAddress() {
   }
 }
 
-/** @returns {Promise<WebAssembly.Module>} */
-async function compileEngine() {
-  const bytes = base64Bytes(element('engine-module').textContent ?? '');
-  const stream = new Response(bytes).body?.pipeThrough(new DecompressionStream('gzip'));
-  return WebAssembly.compileStreaming(new Response(stream, { headers: { 'Content-Type': 'application/wasm' } }));
+/**
+ * @param {string} id of an element that holds gzip data in Base64
+ * @param {string} type
+ */
+function unpacked(id, type) {
+  const stream = new Response(base64Bytes(element(id).textContent ?? '')).body?.pipeThrough(new DecompressionStream('gzip'));
+  return new Response(stream, { headers: { 'Content-Type': type } });
+}
+
+/** @param {string} language */
+async function loadEngine(language) {
+  const [module, catalogs] = await Promise.all([
+    WebAssembly.compileStreaming(unpacked('engine-module', 'application/wasm')), unpacked('catalogs', 'application/json').json()]);
+  return { module, language, catalog: JSON.stringify(catalogs[language]) };
 }
 
 /** @param {string} id of the reason why the page cannot start */
@@ -53,9 +62,7 @@ function showFailure(id) {
  */
 const engineSetup = language => new Promise(resolve => document.addEventListener('readystatechange', () => {
   if (!element('file-end')) showFailure('incomplete');
-  else compileEngine().then(
-    module => resolve({ module, language, catalog: JSON.stringify(JSON.parse(element('catalogs').textContent ?? '')[language]) }),
-    () => showFailure('old-browser'));
+  else loadEngine(language).then(resolve, () => showFailure('old-browser'));
 }, { once: true }));
 
 /** @param {string} encoded */

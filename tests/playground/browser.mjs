@@ -101,11 +101,11 @@ export class Tab {
   /** Asks the page's engine directly, in a worker of its own. */
   ask(request) {
     return this.page.evaluate(async question => {
-      /* global compileEngine, EngineWorker */
-      const { document, Blob, URL } = globalThis, catalogs = JSON.parse(document.getElementById('catalogs').textContent);
+      /* global loadEngine, EngineWorker */
+      const { document, Blob, URL } = globalThis;
       const language = document.documentElement.lang;
       globalThis.testEngine ??= new EngineWorker(URL.createObjectURL(new Blob([document.getElementById('engine-worker').textContent])),
-        { module: await compileEngine(), language, catalog: JSON.stringify(catalogs[language]) });
+        await loadEngine(language));
       return JSON.stringify(await globalThis.testEngine.ask(question));
     }, request).then(JSON.parse);
   }
