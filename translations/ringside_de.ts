@@ -6294,6 +6294,318 @@
         <source>the disk is full</source>
         <translation>Der Datenträger ist voll</translation>
     </message>
+    <message>
+        <source>A formula opened with {{ is missing its closing }}.</source>
+        <translation>Einer mit {{ begonnenen Formel fehlt das schließende }}.</translation>
+    </message>
+    <message>
+        <source>This question differs from the one in %1. A translation must keep the same answers, tags and formulas, in the same order.</source>
+        <translation>Diese Frage weicht von der in %1 ab. Eine Übersetzung muss dieselben Antworten, Kennungen und Formeln in derselben Reihenfolge haben.</translation>
+    </message>
+    <message>
+        <source>The JSON is nested deeper than %1 levels, which is the limit.</source>
+        <translation>Das JSON ist tiefer als die erlaubten %1 Ebenen verschachtelt.</translation>
+    </message>
+    <message>
+        <source>Invalid JSON: check for a missing comma, quote or bracket on or before this line.</source>
+        <translation>Ungültiges JSON: Prüfen Sie, ob in oder vor dieser Zeile ein Komma, ein Anführungszeichen oder eine Klammer fehlt.</translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot; in &quot;draw&quot; must be a non-empty list of numbers.</source>
+        <translation>„%1“ in „draw“ muss eine nicht leere Liste von Zahlen sein.</translation>
+    </message>
+    <message>
+        <source>&quot;controls&quot; must be a list of scenario fields, or an object with a list of values for each field.</source>
+        <translation>„controls“ muss eine Liste von Szenariofeldern sein oder ein Objekt mit einer Werteliste pro Feld.</translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot; is neither an earlier run nor a built-in scenario; the closest match is &quot;%2&quot;.</source>
+        <translation>„%1“ ist weder ein früherer Lauf noch ein eingebautes Szenario; am ähnlichsten ist „%2“.</translation>
+    </message>
+    <message>
+        <source>A lesson can have at most %1 runs.</source>
+        <translation>Eine Lektion darf höchstens %1 Läufe haben.</translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot; must be a JSON object. Example for a run: {&quot;from&quot;: &quot;first-run&quot;, &quot;cluster.workers&quot;: 8}.</source>
+        <translation>„%1“ muss ein JSON-Objekt sein; ein Lauf braucht etwa die Felder „from“ und „cluster.workers“.</translation>
+    </message>
+    <message>
+        <source>Duplicate run name &quot;%1&quot;.</source>
+        <translation>Der Laufname „%1“ kommt zweimal vor.</translation>
+    </message>
+    <message>
+        <source>A run&apos;s settings can use only the variables defined under &quot;draw&quot;, but &quot;%1&quot; is not defined there.</source>
+        <translation>Die Einstellungen eines Laufs dürfen nur Variablen aus „draw“ verwenden, „%1“ ist dort aber nicht definiert.</translation>
+    </message>
+    <message>
+        <source>This wrong answer needs a misconception comment that says why a student might choose it. Example: &lt;!-- linear: Twice the workers, half the time. --&gt;.</source>
+        <translation>Diese falsche Antwort braucht einen Kommentar zur Fehlvorstellung, der sagt, warum Studierende sie wählen könnten. Beispiel: &lt;!-- linear: Doppelt so viele Worker, halbe Zeit. --&gt;.</translation>
+    </message>
+    <message>
+        <source>A multiple-choice question needs at least two answers.</source>
+        <translation>Eine Auswahlfrage braucht mindestens zwei Antworten.</translation>
+    </message>
+    <message>
+        <source>A ranking question must use the ranks 1 to %1, each once.</source>
+        <translation>Eine Rangfolgefrage muss die Ränge 1 bis %1 je einmal verwenden.</translation>
+    </message>
+    <message>
+        <source>%1, but the misconception &quot;%2&quot; gives a different number of values: %3.</source>
+        <translation>%1, die Fehlvorstellung „%2“ nennt aber eine andere Zahl von Werten: %3.</translation>
+    </message>
+    <message>
+        <source>A curve question needs one given point and at least two points for the student to draw.</source>
+        <translation>Eine Kurvenfrage braucht einen vorgegebenen Punkt und mindestens zwei Punkte zum Einzeichnen.</translation>
+    </message>
+    <message>
+        <source>This question needs a misconception comment that gives a likely wrong answer and its reason. Example: &lt;!-- linear 3.8: Twice the workers, half the time. --&gt;.</source>
+        <translation>Diese Frage braucht einen Kommentar zur Fehlvorstellung, der eine naheliegende falsche Antwort und ihren Grund nennt. Beispiel: &lt;!-- linear 3.8: Doppelt so viele Worker, halbe Zeit. --&gt;.</translation>
+    </message>
+    <message>
+        <source>A tolerance must be a number, but &quot;%1&quot; is not one.</source>
+        <translation>Eine Toleranz muss eine Zahl sein, „%1“ ist aber keine.</translation>
+    </message>
+    <message>
+        <source>A tolerance must be greater than 0.</source>
+        <translation>Eine Toleranz muss größer als 0 sein.</translation>
+    </message>
+    <message>
+        <source>The tolerance is missing. Example: [[ 7 +- 5 % ]].</source>
+        <translation>Die Toleranz fehlt. Beispiel: [[ 7 +- 5 % ]].</translation>
+    </message>
+    <message>
+        <source>An answer must begin with [( )], [(X)] or its rank, such as [(2)].</source>
+        <translation>Eine Antwort muss mit [( )], [(X)] oder ihrem Rang beginnen, etwa [(2)].</translation>
+    </message>
+    <message>
+        <source>The closing ]] is missing. Example: [[ 7 +- 5 % ]].</source>
+        <translation>Das schließende ]] fehlt. Beispiel: [[ 7 +- 5 % ]].</translation>
+    </message>
+    <message>
+        <source>The run did not finish: %1.</source>
+        <translation>Der Lauf wurde nicht abgeschlossen: %1.</translation>
+    </message>
+    <message>
+        <source>write &quot;bit&quot; for bits or &quot;B&quot; for bytes, as in Mbit/s, MB/s or MB</source>
+        <translation>schreiben Sie „bit“ für Bits oder „B“ für Bytes, wie in Mbit/s, MB/s oder MB</translation>
+    </message>
+    <message>
+        <source>write ms or min</source>
+        <translation>schreiben Sie ms oder min</translation>
+    </message>
+    <message>
+        <source>a time, such as 250us, 10ms or 2s</source>
+        <translation>eine Zeit wie 250us, 10ms oder 2s</translation>
+    </message>
+    <message>
+        <source>a size, such as 64kB, 25MB or 1MiB</source>
+        <translation>eine Größe wie 64kB, 25MB oder 1MiB</translation>
+    </message>
+    <message>
+        <source>a data rate, such as 100Mbit/s, 10Gbps or 1.25GB/s</source>
+        <translation>eine Datenrate wie 100Mbit/s, 10Gbps oder 1.25GB/s</translation>
+    </message>
+    <message>
+        <source>a whole number</source>
+        <translation>eine ganze Zahl</translation>
+    </message>
+    <message>
+        <source>a number without a unit</source>
+        <translation>eine Zahl ohne Einheit</translation>
+    </message>
+    <message>
+        <source>is ambiguous; write one number, with a point as the decimal mark and no thousands separator</source>
+        <translation>ist mehrdeutig; schreiben Sie eine einzige Zahl, mit Dezimalpunkt und ohne Tausendertrennzeichen</translation>
+    </message>
+    <message>
+        <source>has the wrong unit; the value must be %1</source>
+        <translation>hat die falsche Einheit; der Wert muss %1 sein</translation>
+    </message>
+    <message>
+        <source>has an unknown unit; the value must be %1</source>
+        <translation>hat eine unbekannte Einheit; der Wert muss %1 sein</translation>
+    </message>
+    <message>
+        <source>is out of range</source>
+        <translation>liegt außerhalb des gültigen Bereichs</translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot; is unexpected</source>
+        <translation>„%1“ steht an unerwarteter Stelle</translation>
+    </message>
+    <message>
+        <source>The formula &quot;%1&quot; is invalid: %2.</source>
+        <translation>Die Formel „%1“ ist ungültig: %2.</translation>
+    </message>
+    <message>
+        <source>its brackets are nested too deeply</source>
+        <translation>Ihre Klammern sind zu tief verschachtelt</translation>
+    </message>
+    <message>
+        <source>a bracket is not closed</source>
+        <translation>Eine Klammer ist nicht geschlossen</translation>
+    </message>
+    <message>
+        <source>it ends unexpectedly</source>
+        <translation>Sie endet unerwartet</translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot; is neither a number nor a name</source>
+        <translation>„%1“ ist weder eine Zahl noch ein Name</translation>
+    </message>
+    <message>
+        <source>it contains a malformed number</source>
+        <translation>Sie enthält eine fehlerhafte Zahl</translation>
+    </message>
+    <message>
+        <source>The text is larger than 16 MiB.</source>
+        <translation>Der Text ist größer als 16 MiB.</translation>
+    </message>
+    <message>
+        <source>The lesson file exceeds the limit of 1 MiB.</source>
+        <translation>Die Lektionsdatei ist größer als die erlaubte Größe von 1 MiB.</translation>
+    </message>
+    <message>
+        <source>Unclosed code block. Add a line containing only ```.</source>
+        <translation>Ein Codeblock ist nicht geschlossen. Fügen Sie eine Zeile ein, die nur ``` enthält.</translation>
+    </message>
+    <message>
+        <source>Unclosed comment. Add --&gt;.</source>
+        <translation>Ein Kommentar ist nicht geschlossen. Fügen Sie --&gt; ein.</translation>
+    </message>
+    <message>
+        <source>There is too much text before the section &quot;Situation&quot;. Keep only the title and one paragraph that states the lesson&apos;s goal.</source>
+        <translation>Vor dem Abschnitt „Situation“ steht zu viel Text. Behalten Sie nur den Titel und einen Absatz mit dem Ziel der Lektion.</translation>
+    </message>
+    <message>
+        <source>Only the new letters of the earlier options may follow the hash, each once, such as BAC.</source>
+        <translation>Auf den Hash dürfen nur die neuen Buchstaben der früheren Antworten folgen, jeder einmal, etwa BAC.</translation>
+    </message>
+    <message>
+        <source>A code block must be &quot;```json runs&quot; or &quot;```expect&quot;, not &quot;```%1&quot;.</source>
+        <translation>Ein Codeblock muss mit „```json runs“ oder „```expect“ beginnen, nicht mit „```%1“.</translation>
+    </message>
+    <message>
+        <source>Remove this block. A translated lesson takes its runs and assertions from the original, %1.</source>
+        <translation>Entfernen Sie diesen Block. Eine übersetzte Lektion übernimmt Läufe und Zusicherungen vom Original, %1.</translation>
+    </message>
+    <message>
+        <source>Invalid assertion. Example: eight.epoch_s / four.epoch_s in 0.9 .. 1.1.</source>
+        <translation>Ungültige Zusicherung. Beispiel: eight.epoch_s / four.epoch_s in 0.9 .. 1.1.</translation>
+    </message>
+    <message>
+        <source>The misconception &quot;%1&quot; must follow a question.</source>
+        <translation>Die Fehlvorstellung „%1“ muss auf eine Frage folgen.</translation>
+    </message>
+    <message>
+        <source>A figure must refer to a panel: ![caption](RUN/PANEL).</source>
+        <translation>Eine Abbildung muss auf eine Ansicht verweisen: ![Beschriftung](LAUF/ANSICHT).</translation>
+    </message>
+    <message>
+        <source>The headline has %1 words; at most 20 fit on the audience screen.</source>
+        <translation>Die Kernaussage hat %1 Wörter; auf den Publikumsbildschirm passen höchstens 20.</translation>
+    </message>
+    <message>
+        <source>Questions are allowed only in the sections &quot;Question&quot; and &quot;Transfer&quot;.</source>
+        <translation>Fragen sind nur in den Abschnitten „Question“ und „Transfer“ erlaubt.</translation>
+    </message>
+    <message>
+        <source>A section can contain only one question.</source>
+        <translation>Ein Abschnitt darf nur eine Frage enthalten.</translation>
+    </message>
+    <message>
+        <source>The lesson needs a title followed by one sentence stating its goal.</source>
+        <translation>Die Lektion braucht einen Titel und danach einen Satz mit ihrem Ziel.</translation>
+    </message>
+    <message>
+        <source>The section &quot;%1&quot; is missing.</source>
+        <translation>Der Abschnitt „%1“ fehlt.</translation>
+    </message>
+    <message>
+        <source>A section must begin with a headline paragraph.</source>
+        <translation>Ein Abschnitt muss mit einem Absatz beginnen, der die Kernaussage enthält.</translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot; contains no question. Start each option with [( )] or [(X)], or ask for a number with [[ 7 +- 5 % ]].</source>
+        <translation>„%1“ enthält keine Frage. Beginnen Sie jede Antwort mit [( )] oder [(X)], oder fragen Sie mit [[ 7 +- 5 % ]] nach einer Zahl.</translation>
+    </message>
+    <message>
+        <source>%1 is not a scenario field.</source>
+        <translation>%1 ist kein Feld eines Szenarios.</translation>
+    </message>
+    <message>
+        <source>This link refers to several runs, but a link can open only one run. Use a figure to compare runs.</source>
+        <translation>Dieser Link verweist auf mehrere Läufe, kann aber nur einen öffnen. Vergleichen Sie Läufe in einer Abbildung.</translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot; is not a known name. Use a run&apos;s metric (RUN.METRIC, such as eight.epoch_s) or a variable defined under &quot;draw&quot;.</source>
+        <translation>„%1“ ist kein bekannter Name. Verwenden Sie die Kennzahl eines Laufs (LAUF.KENNZAHL, etwa eight.epoch_s) oder eine Variable aus „draw“.</translation>
+    </message>
+    <message>
+        <source>There is no run &quot;%1&quot;; did you mean &quot;%2&quot;?</source>
+        <translation>Es gibt keinen Lauf „%1“; meinten Sie „%2“?</translation>
+    </message>
+    <message>
+        <source>There is no panel &quot;%1&quot;; did you mean &quot;%2&quot;?</source>
+        <translation>Es gibt keine Ansicht „%1“; meinten Sie „%2“?</translation>
+    </message>
+    <message>
+        <source>Only learning curves have another axis. Use RUN+RUN/learning?by=time.</source>
+        <translation>Nur Lernkurven haben eine andere Achse. Verwenden Sie LAUF+LAUF/learning?by=time.</translation>
+    </message>
+    <message>
+        <source>This figure compares %1 runs, but the number of labels is %2. Use ![Title: label, label](RUN+RUN/METRIC).</source>
+        <translation>Diese Abbildung vergleicht %1 Läufe, hat aber %2 Beschriftungen. Verwenden Sie ![Titel: Name, Name](LAUF+LAUF/KENNZAHL).</translation>
+    </message>
+    <message>
+        <source>A link parameter must be node, wait or round, not &quot;%1&quot;.</source>
+        <translation>Ein Link-Parameter muss node, wait oder round sein, nicht „%1“.</translation>
+    </message>
+    <message>
+        <source>is given twice in one object; remove the duplicate</source>
+        <translation>kommt in einem Objekt zweimal vor; entfernen Sie eines</translation>
+    </message>
+    <message>
+        <source>The text is not valid JSON (line %1). Check for a missing comma, quote or bracket.</source>
+        <translation>Der Text ist kein gültiges JSON (Zeile %1). Prüfen Sie, ob ein Komma, ein Anführungszeichen oder eine Klammer fehlt.</translation>
+    </message>
+    <message>
+        <source>The scenario is nested deeper than %1 levels, which is the limit.</source>
+        <translation>Das Szenario ist tiefer als die erlaubten %1 Ebenen verschachtelt.</translation>
+    </message>
+    <message>
+        <source>Exactly one answer must be correct; %1 are marked as correct with [(X)].</source>
+        <translation>Genau eine Antwort muss richtig sein; mit [(X)] sind aber %1 markiert.</translation>
+    </message>
+    <message>
+        <source>The question asks for %1 points on a curve</source>
+        <translation>Die Frage verlangt %1 Punkte einer Kurve</translation>
+    </message>
+    <message>
+        <source>The question asks for one number</source>
+        <translation>Die Frage verlangt eine Zahl</translation>
+    </message>
+    <message>
+        <source>A lesson must begin with &quot;%1&quot;, not &quot;%2&quot;.</source>
+        <translation>Eine Lektion muss mit „%1“ beginnen, nicht mit „%2“.</translation>
+    </message>
+    <message>
+        <source>After &quot;%1&quot; the lesson must end, but found &quot;%2&quot;.</source>
+        <translation>Nach „%1“ muss die Lektion enden, es folgt aber „%2“.</translation>
+    </message>
+    <message>
+        <source>After &quot;%1&quot; the next section must be &quot;%2&quot;, not &quot;%3&quot;.</source>
+        <translation>Auf „%1“ muss der Abschnitt „%2“ folgen, nicht „%3“.</translation>
+    </message>
+    <message>
+        <source>Run &quot;%1&quot; has no round %2.</source>
+        <translation>Der Lauf „%1“ hat keine Runde %2.</translation>
+    </message>
+    <message>
+        <source>Run &quot;%1&quot; has no %2.</source>
+        <translation>Im Lauf „%1“ gibt es %2 nicht.</translation>
+    </message>
 </context>
 <context>
     <name>EpochTimeFigure</name>
@@ -6867,10 +7179,6 @@
         <translation>%1 ist keine Abbildungsliste: Erwartet wird ein JSON-Array.</translation>
     </message>
     <message>
-        <source>%1 is not a figure list: %2 at byte %3.</source>
-        <translation>%1 ist keine Abbildungsliste: %2 bei Byte %3.</translation>
-    </message>
-    <message>
         <source>Cannot save the figure&apos;s export settings: %1</source>
         <translation>Die Exporteinstellungen der Abbildung können nicht gespeichert werden: %1</translation>
     </message>
@@ -6881,6 +7189,10 @@
     <message>
         <source>The figure list %1 is empty. Delete the file to start a new list.</source>
         <translation>%1 ist leer. Löschen Sie die Datei, um eine neue Abbildungsliste anzulegen.</translation>
+    </message>
+    <message>
+        <source>%1 is not a figure list. %2</source>
+        <translation>%1 ist keine Abbildungsliste. %2</translation>
     </message>
 </context>
 <context>

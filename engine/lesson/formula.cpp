@@ -23,16 +23,16 @@ public:
     Quantity whole() {
         const Quantity value = sum();
         if (next() != '\0')
-            fail("\"" + std::string(m_text.substr(m_at)) + "\" is unexpected");
+            fail(phrase("\"%1\" is unexpected", {m_text.substr(m_at)}));
         return value;
     }
 
 private:
-    [[noreturn]] void fail(const std::string& why) const {
+    [[noreturn]] void fail(const Phrase& why) const {
         constexpr std::size_t maxQuoted = 200;
         const std::string quoted
             = std::string(m_text.substr(0, maxQuoted)) + (m_text.size() > maxQuoted ? "..." : "");
-        throw Error("The formula \"" + quoted + "\" is invalid: " + why + '.');
+        throw Error(phrase("The formula \"%1\" is invalid: %2.", {quoted, why}));
     }
     char next() {
         m_at
@@ -86,10 +86,10 @@ Quantity FormulaReader::factor() {
     constexpr int deepest = 20;
     if (take('(')) {
         if (++m_depth > deepest)
-            fail("its brackets are nested too deeply");
+            fail(phrase("its brackets are nested too deeply"));
         const Quantity inner = sum();
         if (!take(')'))
-            fail("a bracket is not closed");
+            fail(phrase("a bracket is not closed"));
         --m_depth;
         return inner;
     }
@@ -98,9 +98,8 @@ Quantity FormulaReader::factor() {
         return number();
     if (std::isalpha(static_cast<unsigned char>(first)))
         return named();
-    fail(first == '\0'
-            ? "it ends unexpectedly"
-            : "\"" + std::string(m_text.substr(m_at)) + "\" is neither a number nor a name");
+    fail(first == '\0' ? phrase("it ends unexpectedly")
+                       : phrase("\"%1\" is neither a number nor a name", {m_text.substr(m_at)}));
 }
 
 Quantity FormulaReader::number() {
@@ -108,7 +107,7 @@ Quantity FormulaReader::number() {
     const char* const begin = m_text.data() + m_at;
     const auto [end, error] = std::from_chars(begin, m_text.data() + m_text.size(), read.value);
     if (error != std::errc())
-        fail("it contains a malformed number");
+        fail(phrase("it contains a malformed number"));
     m_at += static_cast<std::size_t>(end - begin);
     return read;
 }
@@ -138,7 +137,7 @@ void split(std::string_view whole, const Text& text, const Found& formula) {
             return;
         const std::size_t close = whole.find("}}", open);
         if (close == std::string_view::npos)
-            throw Error("A formula opened with {{ is missing its closing }}.");
+            throw Error(phrase("A formula opened with {{ is missing its closing }}."));
         formula(Formula(whole.substr(open + 2, close - open - 2)));
         begin = close + 2;
     }

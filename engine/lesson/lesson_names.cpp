@@ -61,7 +61,7 @@ void NameCheck::checkRun(const LessonRun& run) {
     m_faults.guard(run.line, [&] { scenario = scenarioOf(run, m_scenarios, m_drawn); });
     for (const std::string& path : run.controls)
         if (!hasSetting(scenario, path))
-            m_faults.add(run.line, path + " is not a scenario field.");
+            m_faults.add(run.line, phrase("%1 is not a scenario field.", {path}));
     for (const auto& [path, values] : run.offered)
         for (const std::string& value : values)
             if (const std::string setting = path + '=' + value; hasSetting(scenario, path))
@@ -100,8 +100,8 @@ void NameCheck::checkText(int line, std::string_view text) {
             checkPlace(line, place);
         else
             m_faults.add(line,
-                "This link refers to several runs, but a link can open only one run. Use a figure "
-                "to compare runs.");
+                phrase("This link refers to several runs, but a link can open only one run. Use a "
+                       "figure to compare runs."));
 }
 
 void NameCheck::checkFormula(int line, const Formula& formula) {
@@ -113,9 +113,9 @@ Quantity NameCheck::unitOf(const std::string& name) const {
     if (dot == std::string::npos && m_drawn.contains(name))
         return {m_drawn.at(name)};
     if (dot == std::string::npos)
-        throw Error('"' + name
-            + "\" is not a known name. Use a run's metric (RUN.METRIC, such as eight.epoch_s) or a "
-              "variable defined under \"draw\".");
+        throw Error(phrase("\"%1\" is not a known name. Use a run's metric (RUN.METRIC, such as "
+                           "eight.epoch_s) or a variable defined under \"draw\".",
+            {name}));
     const std::string run = name.substr(0, dot), fact = name.substr(dot + 1);
     if (const std::string fault = factFault(run, scenario(run), fact); !fault.empty())
         throw Error(fault);
@@ -129,7 +129,7 @@ const Scenario& NameCheck::scenario(const std::string& run) const {
     for (const auto& [name, known] : m_scenarios)
         names.push_back(name);
     throw Error(
-        "There is no run \"" + run + "\"; did you mean \"" + nearestName(run, names) + "\"?");
+        phrase("There is no run \"%1\"; did you mean \"%2\"?", {run, nearestName(run, names)}));
 }
 
 void NameCheck::checkPlace(int line, const Place& place) {
@@ -138,8 +138,9 @@ void NameCheck::checkPlace(int line, const Place& place) {
             return checkComparison(place, runs);
         const Scenario& there = scenario(place.run);
         if (std::ranges::find(lessonPanels, place.panel) == lessonPanels.end())
-            throw Error("There is no panel \"" + place.panel + "\"; did you mean \""
-                + nearestName(place.panel, {lessonPanels.begin(), lessonPanels.end()}) + "\"?");
+            throw Error(phrase("There is no panel \"%1\"; did you mean \"%2\"?",
+                {place.panel,
+                    nearestName(place.panel, {lessonPanels.begin(), lessonPanels.end()})}));
         checkNode(place, there);
     });
 }
@@ -154,15 +155,16 @@ void NameCheck::checkComparison(const Place& place, const std::vector<std::strin
             !fault.empty())
             throw Error(fault);
     if (place.key == "by" && (place.panel != "learning" || place.value != "time"))
-        throw Error("Only learning curves have another axis. Use RUN+RUN/learning?by=time.");
+        throw Error(
+            phrase("Only learning curves have another axis. Use RUN+RUN/learning?by=time."));
     std::size_t names = 0;
     for (std::size_t at = place.words.find(": "); at != std::string::npos;
          at = place.words.find(", ", at + 1))
         ++names;
     if (names != runs.size())
-        throw Error("This figure compares " + std::to_string(runs.size())
-            + " runs, but the number of labels is " + std::to_string(names)
-            + ". Use ![Title: label, label](RUN+RUN/METRIC).");
+        throw Error(phrase("This figure compares %1 runs, but the number of labels is %2. Use "
+                           "![Title: label, label](RUN+RUN/METRIC).",
+            {runs.size(), names}));
 }
 
 void NameCheck::checkNode(const Place& place, const Scenario& scenario) const {
@@ -176,10 +178,12 @@ void NameCheck::checkNode(const Place& place, const Scenario& scenario) const {
     for (Rank rank = 0; rank < nodes; ++rank)
         isNode = isNode || nodeName(rank, workers) == value;
     if (place.key == "round" ? !isRound : !place.key.empty() && !isNode)
-        throw Error("Run \"" + place.run + "\" has no "
-            + (isRound || place.key == "round" ? "round " : "") + value + '.');
+        throw Error(isRound || place.key == "round"
+                ? phrase("Run \"%1\" has no round %2.", {place.run, value})
+                : phrase("Run \"%1\" has no %2.", {place.run, value}));
     if (!place.key.empty() && place.key != "round" && place.key != "node" && place.key != "wait")
-        throw Error("A link parameter must be node, wait or round, not \"" + place.key + "\".");
+        throw Error(
+            phrase("A link parameter must be node, wait or round, not \"%1\".", {place.key}));
 }
 
 /// All that decides whether an answer is right, without the words.
@@ -216,9 +220,9 @@ void requireSameQuestions(const Lesson& translation, const Lesson& original) {
         const auto &ours = translation.acts[act].question, &theirs = original.acts[act].question;
         if (ours && theirs && meaningOf(*ours) != meaningOf(*theirs))
             faults.add(ours->line,
-                "This question differs from the one in " + original.file
-                    + ". A translation must keep the same answers, tags and formulas, in the same "
-                      "order.");
+                phrase("This question differs from the one in %1. A translation must keep the same "
+                       "answers, tags and formulas, in the same order.",
+                    {original.file}));
     }
     faults.raise();
 }

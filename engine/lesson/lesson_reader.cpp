@@ -84,7 +84,7 @@ Lesson LessonReader::read(std::string_view text) {
     m_lesson.sha256 = m_original ? m_original->sha256 : sha256Hex(text);
     constexpr std::size_t longest = 1 << 20;
     if (text.size() > longest) {
-        m_faults.add(1, "The lesson file exceeds the limit of 1 MiB.");
+        m_faults.add(1, phrase("The lesson file exceeds the limit of 1 MiB."));
         m_faults.raise();
     }
     std::string source = decodedLesson(text);
@@ -96,8 +96,8 @@ Lesson LessonReader::read(std::string_view text) {
         if (!block.closed)
             m_faults.add(block.line,
                 block.kind == BlockKind::Code
-                    ? "Unclosed code block. Add a line containing only ```."
-                    : "Unclosed comment. Add -->.");
+                    ? phrase("Unclosed code block. Add a line containing only ```.")
+                    : phrase("Unclosed comment. Add -->."));
     m_faults.raise(); // what follows has been swallowed
     for (const LessonBlock& block : blocks)
         m_faults.guard(block.line, [&] { add(block); });
@@ -139,13 +139,13 @@ void LessonReader::heading(const LessonBlock& block) {
         m_lesson.acts[m_begun++].line = block.line;
         return;
     }
-    const std::string place = m_begun == 0
-        ? "A lesson must begin with "
-        : "After \"" + std::string(actNames[m_begun - 1]) + "\" ";
+    const std::string_view last = m_begun == 0 ? "" : actNames[m_begun - 1];
     m_faults.add(block.line,
-        next.empty() ? place + "the lesson must end, but found \"" + block.text + "\"."
-                     : place + (m_begun == 0 ? "" : "the next section must be ") + '"'
-                + std::string(next) + "\", not \"" + block.text + "\".");
+        last.empty() ? phrase("A lesson must begin with \"%1\", not \"%2\".", {next, block.text})
+            : next.empty()
+            ? phrase("After \"%1\" the lesson must end, but found \"%2\".", {last, block.text})
+            : phrase("After \"%1\" the next section must be \"%2\", not \"%3\".",
+                {last, next, block.text}));
     const auto named = std::ranges::find(actNames, block.text); // go on from there
     if (named != actNames.end())
         m_begun = static_cast<std::size_t>(named - actNames.begin()) + 1;
@@ -156,8 +156,8 @@ void LessonReader::opening(const LessonBlock& block) {
         m_lesson.goal = block.text;
     else if (block.kind != BlockKind::Comment)
         m_faults.add(block.line,
-            "There is too much text before the section \"Situation\". Keep only the title and one "
-            "paragraph that states the lesson's goal.");
+            phrase("There is too much text before the section \"Situation\". Keep only the title "
+                   "and one paragraph that states the lesson's goal."));
     else if (constexpr std::string_view key = "replaces:"; block.text.starts_with(key))
         addReplaced(trimmed(std::string_view(block.text).substr(key.size())), block.line);
 }
@@ -171,8 +171,8 @@ void LessonReader::addReplaced(std::string_view text, int line) {
     std::iota(alphabet.begin(), alphabet.end(), 'A');
     if (!std::ranges::is_permutation(letters, alphabet))
         m_faults.add(line,
-            "Only the new letters of the earlier options may follow the hash, each once, such as "
-            "BAC.");
+            phrase("Only the new letters of the earlier options may follow the hash, each once, "
+                   "such as BAC."));
     else if (!letters.empty())
         m_lesson.reorderedOptions[hash] = letters;
 }
@@ -181,13 +181,13 @@ void LessonReader::code(const LessonBlock& block) {
     const bool runs = block.mark == "json runs", promises = block.mark == "expect";
     if (!runs && !promises)
         m_faults.add(block.line,
-            "A code block must be \"```json runs\" or \"```expect\", not \"```" + block.mark
-                + "\".");
+            phrase("A code block must be \"```json runs\" or \"```expect\", not \"```%1\".",
+                {block.mark}));
     else if (m_original)
         m_faults.add(block.line,
-            "Remove this block. A translated lesson takes its runs and assertions from the "
-            "original, "
-                + m_original->file + '.');
+            phrase("Remove this block. A translated lesson takes its runs and assertions from the "
+                   "original, %1.",
+                {m_original->file}));
     else if (runs)
         readRuns(block, static_cast<Act>(m_begun - 1), m_lesson, m_faults);
     else
@@ -202,7 +202,8 @@ void LessonReader::expect(const LessonBlock& block) {
         const auto [end, error]
             = std::from_chars(digits.data(), digits.data() + digits.size(), value);
         if (error != std::errc() || end != digits.data() + digits.size())
-            throw Error("Invalid assertion. Example: eight.epoch_s / four.epoch_s in 0.9 .. 1.1.");
+            throw Error(
+                phrase("Invalid assertion. Example: eight.epoch_s / four.epoch_s in 0.9 .. 1.1."));
         return value;
     };
     for (int line = block.line; const std::string_view typed : linesOf(block.text)) {
@@ -233,15 +234,16 @@ void LessonReader::comment(const LessonBlock& block) {
         if (now().question)
             now().question->thoughts.push_back(std::move(*thought));
         else
-            m_faults.add(
-                block.line, "The misconception \"" + thought->tag + "\" must follow a question.");
+            m_faults.add(block.line,
+                phrase("The misconception \"%1\" must follow a question.", {thought->tag}));
     }
 }
 
 void LessonReader::picture(const LessonBlock& block) {
     const std::vector<Place> places = placesIn(block.text);
     if (places.empty())
-        return m_faults.add(block.line, "A figure must refer to a panel: ![caption](RUN/PANEL).");
+        return m_faults.add(
+            block.line, phrase("A figure must refer to a panel: ![caption](RUN/PANEL)."));
     part(LessonPart::Kind::Picture, block);
     now().parts.back().place = places.front();
 }
@@ -252,8 +254,7 @@ void LessonReader::text(const LessonBlock& block) {
     const bool headline = now().parts.empty();
     if (headline && words > mostWords)
         m_faults.add(block.line,
-            "The headline has " + std::to_string(words)
-                + " words; at most 20 fit on the audience screen.");
+            phrase("The headline has %1 words; at most 20 fit on the audience screen.", {words}));
     part(LessonPart::Kind::Text, block);
 }
 
@@ -262,28 +263,29 @@ void LessonReader::question(
     const bool asks = m_begun == 2 || m_begun == 5;
     if (!asks)
         m_faults.add(block.line,
-            "Questions are allowed only in the sections \"Question\" and \"Transfer\".");
+            phrase("Questions are allowed only in the sections \"Question\" and \"Transfer\"."));
     else if (now().question)
-        m_faults.add(block.line, "A section can contain only one question.");
+        m_faults.add(block.line, phrase("A section can contain only one question."));
     part(LessonPart::Kind::Question, block);
     now().question = reader(block, m_faults);
 }
 
 void LessonReader::finish() {
     if (m_lesson.title.empty() || m_lesson.goal.empty())
-        m_faults.add(1, "The lesson needs a title followed by one sentence stating its goal.");
+        m_faults.add(
+            1, phrase("The lesson needs a title followed by one sentence stating its goal."));
     if (m_begun < actNames.size())
         m_faults.add(m_begun == 0 ? 1 : now().line,
-            "The section \"" + std::string(actNames[m_begun]) + "\" is missing.");
+            phrase("The section \"%1\" is missing.", {actNames[m_begun]}));
     for (std::size_t act = 0; act < m_begun; ++act) {
         const LessonAct& told = m_lesson.acts[act];
         if (told.line > 0 && (told.parts.empty() || told.parts[0].kind != LessonPart::Kind::Text))
-            m_faults.add(told.line, "A section must begin with a headline paragraph.");
+            m_faults.add(told.line, phrase("A section must begin with a headline paragraph."));
         if (told.line > 0 && (act == 1 || act == 4) && !told.question)
             m_faults.add(told.line,
-                '"' + std::string(actNames[act])
-                    + "\" contains no question. Start each option with [( )] or [(X)], or ask for "
-                      "a number with [[ 7 +- 5 % ]].");
+                phrase("\"%1\" contains no question. Start each option with [( )] or [(X)], or ask "
+                       "for a number with [[ 7 +- 5 % ]].",
+                    {actNames[act]}));
         if (told.question)
             checkQuestion(*told.question, m_faults);
     }

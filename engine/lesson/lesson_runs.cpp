@@ -34,8 +34,8 @@ std::optional<Json> parsed(const LessonBlock& block, LessonFaults& faults) {
     if (const std::size_t offset = findExcessNesting(block.text, maxScenarioDepth);
         offset != std::string::npos) {
         faults.add(block.line + lineAt(block.text, offset),
-            "The JSON is nested deeper than " + std::to_string(maxScenarioDepth)
-                + " levels, which is the limit.");
+            phrase("The JSON is nested deeper than %1 levels, which is the limit.",
+                {maxScenarioDepth}));
         return std::nullopt;
     }
     try {
@@ -47,7 +47,8 @@ std::optional<Json> parsed(const LessonBlock& block, LessonFaults& faults) {
         return runs;
     } catch (const JsonSyntaxError& error) {
         faults.add(block.line + error.line() - 1,
-            "Invalid JSON: check for a missing comma, quote or bracket on or before this line.");
+            phrase("Invalid JSON: check for a missing comma, quote or bracket on or before this "
+                   "line."));
         return std::nullopt;
     }
 }
@@ -75,7 +76,8 @@ void readDrawn(const Json& draw, int line, Lesson& lesson, LessonFaults& faults)
         if (std::vector<double> numbers = drawnNumbers(values); !numbers.empty())
             lesson.drawn.push_back({name, std::move(numbers)});
         else
-            faults.add(line, '"' + name + "\" in \"draw\" must be a non-empty list of numbers.");
+            faults.add(
+                line, phrase("\"%1\" in \"draw\" must be a non-empty list of numbers.", {name}));
     }
 }
 
@@ -106,8 +108,8 @@ LessonRun runOf(const std::string& name, const Json& fields, LessonFaults& fault
             run.fields.emplace_back(path, jsonText(value));
         else if (!readControls(value, run))
             faults.add(line,
-                "\"controls\" must be a list of scenario fields, or an object with a list of "
-                "values for each field.");
+                phrase("\"controls\" must be a list of scenario fields, or an object with a list "
+                       "of values for each field."));
     return run;
 }
 
@@ -135,8 +137,9 @@ Scenario startOf(const std::string& from, const LessonScenarios& above) {
         names.emplace_back(scenario.name);
     }
     throw ScenarioError("",
-        '"' + from + "\" is neither an earlier run nor a built-in scenario; the closest match is \""
-            + nearestName(from, names) + "\".");
+        phrase("\"%1\" is neither an earlier run nor a built-in scenario; the closest match is "
+               "\"%2\".",
+            {from, nearestName(from, names)}));
 }
 
 std::uint64_t drawOf(const std::string& key) {
@@ -158,20 +161,20 @@ void readRuns(const LessonBlock& typed, Act act, Lesson& lesson, LessonFaults& f
         return;
     constexpr std::size_t maxRuns = 200;
     if (lesson.runs.size() + runs->size() - runs->count("draw") > maxRuns) {
-        faults.add(block.line, "A lesson can have at most " + std::to_string(maxRuns) + " runs.");
+        faults.add(block.line, phrase("A lesson can have at most %1 runs.", {maxRuns}));
         return;
     }
     for (const auto& [name, fields] : runs->items()) {
         const int line = lineOfName(block, name);
         if (!fields.is_object()) {
             faults.add(line,
-                '"' + name
-                    + "\" must be a JSON object. Example for a run: {\"from\": \"first-run\", "
-                      "\"cluster.workers\": 8}.");
+                phrase("\"%1\" must be a JSON object. Example for a run: {\"from\": \"first-run\", "
+                       "\"cluster.workers\": 8}.",
+                    {name}));
         } else if (name == "draw") {
             readDrawn(fields, line, lesson, faults);
         } else if (lesson.run(name)) {
-            faults.add(line, "Duplicate run name \"" + name + "\".");
+            faults.add(line, phrase("Duplicate run name \"%1\".", {name}));
         } else {
             lesson.runs.push_back(runOf(name, fields, faults, line));
             lesson.runs.back().act = act;
@@ -221,8 +224,9 @@ Scenario scenarioOf(const LessonRun& run, const LessonScenarios& above, const Dr
     const auto lookUp = [&](const std::string& name) -> Quantity {
         if (const auto value = drawn.find(name); value != drawn.end())
             return {value->second};
-        throw Error("A run's settings can use only the variables defined under \"draw\", but \""
-            + name + "\" is not defined there.");
+        throw Error(phrase("A run's settings can use only the variables defined under \"draw\", "
+                           "but \"%1\" is not defined there.",
+            {name}));
     };
     std::vector<std::string> settings;
     for (const auto& [path, text] : run.fields) {

@@ -26,11 +26,12 @@ Tolerance toleranceOf(std::string_view text) {
         ? *plain
         : Formula(text)
               .value([](const std::string& name) -> Quantity {
-                  throw Error("A tolerance must be a number, but \"" + name + "\" is not one.");
+                  throw Error(
+                      phrase("A tolerance must be a number, but \"%1\" is not one.", {name}));
               })
               .value;
     if (!(value > 0))
-        throw Error("A tolerance must be greater than 0.");
+        throw Error(phrase("A tolerance must be greater than 0."));
     return {isShare ? value / 100 : value, isShare};
 }
 
@@ -41,7 +42,7 @@ AskedValue askedValue(std::string_view inner, int line) {
         if (const std::size_t at = text.find(sign); at != text.npos)
             return {
                 line, {}, valueOf(text.substr(0, at)), toleranceOf(text.substr(at + sign.size()))};
-    throw Error("The tolerance is missing. Example: [[ 7 +- 5 % ]].");
+    throw Error(phrase("The tolerance is missing. Example: [[ 7 +- 5 % ]]."));
 }
 
 std::vector<std::string_view> cellsOf(std::string_view row) {
@@ -95,14 +96,14 @@ void nameRun(Answer& answer) {
 
 } // namespace
 
-void LessonFaults::add(int line, std::string sentence) {
+void LessonFaults::add(int line, Phrase sentence) {
     m_faults.emplace_back(line, std::move(sentence));
 }
 
 void LessonFaults::raise() {
     if (m_faults.empty())
         return;
-    std::ranges::stable_sort(m_faults, {}, &std::pair<int, std::string>::first);
+    std::ranges::stable_sort(m_faults, {}, &std::pair<int, Phrase>::first);
     std::vector<Fault> faults;
     for (const auto& [line, sentence] : m_faults)
         faults.push_back({m_file + ':' + std::to_string(line), sentence});
@@ -130,7 +131,8 @@ LessonQuestion readAnswers(const LessonBlock& block, LessonFaults& faults) {
         } else if (mark == "X" || mark == "x" || mark.empty()) {
             answer.place = mark.empty() ? 0 : 1;
         } else {
-            faults.add(line, "An answer must begin with [( )], [(X)] or its rank, such as [(2)].");
+            faults.add(
+                line, phrase("An answer must begin with [( )], [(X)] or its rank, such as [(2)]."));
         }
         question.answers.push_back(std::move(answer));
     }
@@ -142,7 +144,7 @@ LessonQuestion readNumber(const LessonBlock& block, LessonFaults& faults) {
     std::size_t end = 0;
     std::string_view inner;
     if (!between(block.text, "[[", "]]", end, inner)) {
-        faults.add(block.line, "The closing ]] is missing. Example: [[ 7 +- 5 % ]].");
+        faults.add(block.line, phrase("The closing ]] is missing. Example: [[ 7 +- 5 % ]]."));
         return question;
     }
     question.before = trimmed(block.text.substr(0, block.text.find("[[")));

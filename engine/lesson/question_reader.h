@@ -12,7 +12,7 @@ class LessonFaults {
 public:
     explicit LessonFaults(std::string file)
         : m_file(std::move(file)) { }
-    void add(int line, std::string sentence);
+    void add(int line, Phrase sentence);
     /// Calls `read`; what it throws is a fault of that line.
     template <typename Read>
     void guard(int line, const Read& read) {
@@ -22,7 +22,7 @@ public:
             for (const Fault& fault : error.faults())
                 add(line, (fault.path.empty() ? "" : fault.path + ": ") + fault.sentence);
         } catch (const Error& error) {
-            add(line, error.what());
+            add(line, error.message());
         }
     }
     bool empty() const { return m_faults.empty(); }
@@ -31,7 +31,7 @@ public:
 
 private:
     std::string m_file;
-    std::vector<std::pair<int, std::string>> m_faults;
+    std::vector<std::pair<int, Phrase>> m_faults;
 };
 
 /// [( )] and [(X)], or [(1)] [(2)] [(3)].

@@ -35,7 +35,7 @@ RunFacts simulatedFacts(
     options.keepGoing = keepGoing;
     const RunResult result = simulate(scenario, options);
     if (result.end.outcome != Outcome::Finished)
-        throw Error("The run did not finish: " + reasonOf(result) + '.');
+        throw Error(phrase("The run did not finish: %1.", {reasonOf(result)}));
     return RunFacts(result);
 }
 

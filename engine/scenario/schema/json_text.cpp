@@ -14,7 +14,7 @@ using nlohmann::json;
 
 namespace {
 
-[[noreturn]] void refuse(std::string sentence) {
+[[noreturn]] void refuse(Phrase sentence) {
     throw ScenarioError({Fault{"", std::move(sentence)}});
 }
 
@@ -52,14 +52,18 @@ public:
     bool key(string_t& name) override {
         if (!m_names.back().insert(name).second && ++m_repeated <= mostRepeated)
             m_faults.push_back(
-                {shortName(name), "is given twice in one object; remove the duplicate"});
+                {shortName(name), phrase("is given twice in one object; remove the duplicate")});
         return true;
     }
     bool parse_error(
         std::size_t end, const std::string&, const nlohmann::detail::exception& error) override {
         const std::string_view before = m_text.substr(0, std::min(end, m_text.size()) - 1);
-        throw JsonSyntaxError({"", "The text is not valid JSON: " + reasonOf(error)},
-            1 + int(std::ranges::count(before, '\n')));
+        const int line = 1 + int(std::ranges::count(before, '\n'));
+        const Phrase place = phrase(
+            "The text is not valid JSON (line %1). Check for a missing comma, quote or bracket.",
+            {line});
+        throw JsonSyntaxError(
+            {"", Phrase("The text is not valid JSON: " + reasonOf(error)).inGui(place)}, line);
     }
 
 private:
@@ -68,8 +72,8 @@ private:
     bool open() {
         m_names.emplace_back();
         if (m_names.size() > maxScenarioDepth)
-            refuse("The scenario is nested deeper than " + std::to_string(maxScenarioDepth)
-                + " levels, which is the limit.");
+            refuse(phrase("The scenario is nested deeper than %1 levels, which is the limit.",
+                {maxScenarioDepth}));
         return true;
     }
     bool close() {
@@ -137,7 +141,7 @@ std::string jsonText(const nlohmann::ordered_json& value, int indent) {
 template <class Json>
 Json parseUserJson(std::string_view bytes, std::vector<Fault>* duplicates) {
     if (bytes.size() > largestScenarioText)
-        refuse("The text is larger than 16 MiB.");
+        refuse(phrase("The text is larger than 16 MiB."));
     const std::string text = toStandardJson(decodeText(std::string(bytes)).text);
     std::vector<Fault> ignored;
     Walk walk(text, duplicates ? *duplicates : ignored);

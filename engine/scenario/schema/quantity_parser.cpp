@@ -86,7 +86,8 @@ std::optional<UnitScale> dataScale(const std::string& typed, Unit wanted) {
         const bool caseUnclear = typed.ends_with("BPS")
             || (allLower && per.starts_with('/') && (typed[0] == 'm' || typed[0] == 'g'));
         if (caseUnclear || (bits && !wantsRate))
-            scale.ambiguity = "write \"bit\" for bits or \"B\" for bytes, as in Mbit/s, MB/s or MB";
+            scale.ambiguity = translatable(
+                "write \"bit\" for bits or \"B\" for bytes, as in Mbit/s, MB/s or MB");
     }
     const bool rate = !per.empty() || (bits && wantsRate);
     scale.unit = rate ? Unit::BitsPerSecond : Unit::Bytes;
@@ -113,23 +114,24 @@ std::optional<UnitScale> suffixScale(const std::string& typed, const QuantityFor
     if (!format.whole && isListedIn(name, "% percent"))
         return UnitScale{Unit::None, -2};
     if (format.unit == Unit::Seconds && name == "m")
-        return UnitScale{Unit::Seconds, 0, 1, "write ms or min"};
+        return UnitScale{Unit::Seconds, 0, 1, translatable("write ms or min")};
     const auto time = timeScale(name);
     return time ? time : dataScale(typed, format.unit);
 }
 
-std::string expectedQuantity(const QuantityFormat& format) {
+Phrase expectedQuantity(const QuantityFormat& format) {
     switch (format.unit) {
     case Unit::Seconds:
-        return "a time, such as 250us, 10ms or 2s";
+        return phrase("a time, such as 250us, 10ms or 2s");
     case Unit::Bytes:
-        return "a size, such as 64kB, 25MB or 1MiB";
+        return phrase("a size, such as 64kB, 25MB or 1MiB");
     case Unit::BitsPerSecond:
-        return "a data rate, such as 100Mbit/s, 10Gbps or 1.25GB/s";
+        return phrase("a data rate, such as 100Mbit/s, 10Gbps or 1.25GB/s");
     case Unit::None:
-        return format.whole ? "a whole number" : "a number without a unit";
+        return format.whole ? phrase("a whole number") : phrase("a number without a unit");
     default:
-        return "a number of" + std::string(unitWords(format.unit));
+        return Phrase("a number of" + std::string(unitWords(format.unit)))
+            .inGui(phrase("a number without a unit"));
     }
 }
 
@@ -231,22 +233,23 @@ ParsedQuantity parseQuantity(std::string_view text, const QuantityFormat& format
     rest.erase(0, number.size());
     if (!removeDigitSeparators(number, format.whole))
         return {{},
-            "is ambiguous; write one number, with a point as the decimal mark and no thousands "
-            "separator"};
+            phrase("is ambiguous; write one number, with a point as the decimal mark and no "
+                   "thousands separator")};
     const int exponent = takeExponent(rest);
     std::erase(rest, ' ');
     const auto scale = suffixScale(rest, format);
     if (!scale || scale->unit != format.unit)
         return {{},
-            std::string(scale ? "has the wrong unit" : "has an unknown unit")
-                + "; the value must be " + expectedQuantity(format)};
+            phrase(scale ? translatable("has the wrong unit; the value must be %1")
+                         : translatable("has an unknown unit; the value must be %1"),
+                {expectedQuantity(format)})};
     if (scale->ambiguity)
-        return {{}, std::string("is ambiguous; ") + scale->ambiguity};
+        return {{}, phrase("is ambiguous") + "; " + phrase(scale->ambiguity)};
     number
         = timesInteger(number, scale->factor) + "0e" + std::to_string(exponent + scale->exponent);
     double value = 0;
     if (std::from_chars(number.data(), number.data() + number.size(), value).ec != std::errc())
-        return {{}, "is out of range"};
+        return {{}, phrase("is out of range")};
     return {negative ? -value : value};
 }
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/base/phrase.h"
 #include "engine/scenario/unit.h"
 
 #include <optional>
@@ -19,7 +20,7 @@ struct QuantityFormat {
 
 struct ParsedQuantity {
     std::optional<double> value; ///< in seconds, bytes or bits per second
-    std::string error; ///< follows the quoted text; empty if that does not start with a number
+    Phrase error; ///< follows the quoted text; empty if that does not start with a number
 };
 
 /// Parses "10 Gbit/s", "250us", "1MiB", "1%" or ".9". The result is rounded only once, so it equals

@@ -79,7 +79,7 @@ void normalizeNumber(
     const ParsedQuantity parsed = parseQuantity(text, format);
     if (!parsed.error.empty())
         errors.push_back({path,
-            shortText(value) + ' ' + Phrase(parsed.error)
+            shortText(value) + ' ' + parsed.error
                 + (path == "cluster.compute.seconds" && text.find(',') != text.npos
                         ? phrase(", or a list in brackets")
                         : Phrase())});
