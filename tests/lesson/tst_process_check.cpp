@@ -24,7 +24,7 @@ private slots:
         });
         QCOMPARE(check.differences.size(), std::size_t(1));
         QCOMPARE(check.differences[0].path, std::string("own.md:41"));
-        QVERIFY(check.differences[0].sentence.starts_with("eight.epoch_s is "));
+        QVERIFY(check.differences[0].sentence.english().starts_with("eight.epoch_s is "));
     }
 
 private:

@@ -51,7 +51,7 @@ class LiveModel : public QObject {
     }
     qsizetype measuredPoints() const {
         return points("Ring, measured").size() + points("Peer to peer, measured").size()
-            + points("1 server(s), measured").size();
+            + points("1 server, measured").size();
     }
     void restartAndOpenMeasurement() {
         m_window.reset();
@@ -120,14 +120,14 @@ private slots:
             if (action->text() == "3 workers")
                 action->trigger();
         m_window->findChild<QAction*>("scalingRuns")->trigger();
-        for (const char* name : {"Ring", "1 server(s)", "Peer to peer"})
+        for (const char* name : {"Ring", "1 server", "Peer to peer"})
             QVERIFY2(awaitPoints(QString(name) + ", emulated", 2), name);
         // A lone worker cannot be a straggler, so the curves start at two.
         QCOMPARE(points("Ring, predicted").front().x(), 2.0);
         QVERIFY(std::abs(points("Ring, emulated")[0].y() - 4.44) < 0.01); // 100 x (40 + 4.4 ms)
-        QVERIFY(awaitPoints("1 server(s), simulated", 7));
-        const double modelled = points("1 server(s), simulated")[1].y();
-        QVERIFY(std::abs(modelled / points("1 server(s), emulated")[1].y() - 1) < 1e-4);
+        QVERIFY(awaitPoints("1 server, simulated", 7));
+        const double modelled = points("1 server, simulated")[1].y();
+        QVERIFY(std::abs(modelled / points("1 server, emulated")[1].y() - 1) < 1e-4);
         QAction* series = m_window->findChild<QAction*>("scalingRuns");
         QTRY_VERIFY(series->text().startsWith("Run"));
         series->trigger(); // emulated points are not repeated

@@ -135,11 +135,11 @@ private slots:
     void theChartHasTheRivalsTheSetupAndItsBaseline() {
         using enum ArchitectureKind;
         const ScenarioRequest ring = requestWith(Ring, {});
-        const QStringList usual{"1 server(s)", "Peer to peer", "Ring"};
+        const QStringList usual{"1 server", "Peer to peer", "Ring"};
         QCOMPARE(drawnNames(ring, ring.withWorkers(8)), usual);
         const ScenarioRequest two = editedRequest(ring.withArchitecture(Ps), "servers=2");
         QCOMPARE(drawnNames(two, editedRequest(two, "servers=4")),
-            QStringList({"1 server(s)", "2 server(s)", "4 server(s)", "Peer to peer", "Ring"}));
+            QStringList({"1 server", "2 servers", "4 servers", "Peer to peer", "Ring"}));
         QCOMPARE(drawnNames(ring, requestWith(Ring, {{.worker = 3, .factor = 4}})),
             usual + QStringList{"Ring, no stragglers (faint)"});
         QCOMPARE(
@@ -151,8 +151,7 @@ private slots:
         CurveSelection selection;
         selection.setPinned(two.adapted().scenario, true);
         selection.remove(ring.under(P2p).adapted().scenario);
-        QCOMPARE(
-            drawnNames(ring, ring, selection), QStringList({"1 server(s)", "2 server(s)", "Ring"}));
+        QCOMPARE(drawnNames(ring, ring, selection), QStringList({"1 server", "2 servers", "Ring"}));
     }
 
     void aCurveHasOnlyTheSettingsOfItsName() {

@@ -227,7 +227,7 @@ private slots:
 
     void examplesGetTheirAnswers_data() {
         QTest::addColumn<QString>("answer");
-        QTest::newRow("At what bandwidth") << "1 server(s) is faster than Ring from 4.86 Gbit/s";
+        QTest::newRow("At what bandwidth") << "1 server is faster than Ring from 4.86 Gbit/s";
         QTest::newRow("At what latency") << "Tree is faster than Ring from";
         QTest::newRow("How many servers") << "of its best from 8 server";
         QTest::newRow("ResNet-50") << "10 % more than with InfiniBand";

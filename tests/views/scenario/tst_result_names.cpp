@@ -226,7 +226,7 @@ private slots:
         QCOMPARE(briefNames({chosenInBar(ArchitectureKind::Ps),
                      chosenInBar(ArchitectureKind::Ps, {"servers=4"}),
                      chosenInBar(ArchitectureKind::Ring)}),
-            (QStringList{"1 server(s)", "4 server(s)", "Ring"}));
+            (QStringList{"1 server", "4 servers", "Ring"}));
     }
 
     void equalEntriesOfAListAreCounted() {

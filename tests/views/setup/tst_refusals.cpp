@@ -73,23 +73,25 @@ private slots:
     void aMistakeIsRefusedAtItsField_data() {
         for (const char* column : {"example", "typed", "reason"})
             QTest::addColumn<QString>(column);
-        const char* const rows[][4]{
-            {"Lernrate", "first-run", "-0,1", "muss größer als 0 und höchstens 1000 sein."},
+        const char* const rows[][4]{{"Lernrate", "first-run", "-0,1",
+                                        "muss größer als 0 und höchstens 1000 sein, nicht -0,1."},
             {"Gradientenakkumulation", "first-run", "100",
                 "Der globale Batch (Batch × Replikate × Akkumulation) umfasst 10000 Samples, der "
                 "Datensatz aber nur 5000."},
             {"Straggler", "first-run", R"([{"kind":"fixed","worker":4,"factor":2}])",
-                "Worker: muss einen der Worker 0 bis 3 nennen."},
+                "Worker: muss einen der Worker 0 bis 3 nennen, nicht 4."},
             {"Bandbreite", "first-run", "10 GB", "Geben Sie einen Wert wie 100 Mbit/s ein."},
-            {"Momentum", "first-run", "1", "muss mindestens 0 und kleiner als 1 sein."},
+            {"Momentum", "first-run", "1", "muss mindestens 0 und kleiner als 1 sein, nicht 1."},
             {"Epochen", "first-run", "2,5", "Geben Sie eine ganze Zahl ein."},
             {"Schichten", "first-run", "784-64-10",
                 "Die erste Schicht muss für diesen Datensatz die Größe 196 haben."},
             {"Racks", "first-run", "3",
                 "4 Worker lassen sich nicht gleichmäßig auf 3 Racks verteilen."},
-            {"Lernraten-Plan", "first-run", "[[10", "Geben Sie einen Wert wie [[10, 0.1]] ein."},
+            {"Lernraten-Plan", "first-run", "[[10",
+                "In \"[[10\" fehlt die schließende Klammer ]. Geben Sie einen Wert wie [[10, 0.1]] "
+                "ein."},
             {"Attention-Köpfe", "llama-3-8b", "4",
-                "Key/Value-Köpfe: muss die Zahl der Attention-Köpfe (4) teilen."},
+                "Key/Value-Köpfe: muss die Zahl der Attention-Köpfe (4) teilen, ist aber 8."},
             {"Neuberechnung der Aktivierungen", "pipeline", "selektiv",
                 "Ein MLP hat keine Attention-Werte, die sich selektiv neu berechnen ließen."}};
         for (const auto& [label, example, typed, reason] : rows)
