@@ -5,7 +5,6 @@
 #include "app/ringside-cli/range_argument.h"
 #include "app/ringside-draw/drawing.h"
 #include "app/ringside-draw/figure_options.h"
-#include "app/ringside-draw/former_labels.h"
 #include "engine/base/error.h"
 #include "engine/export/export_data.h"
 #include "engine/export/figure_source.h"
@@ -65,7 +64,7 @@ std::string columnNamed(const char* option, const std::optional<std::string>& na
         const QString words = sweepColumnName(column);
         const Metric* metric = findMetric(column);
         if (*name == column || canonicalFieldPath(*name) == column
-            || (metric && isNameOf(*metric, wanted)) || isFormerLabel(column, wanted)
+            || (metric && isNameOf(*metric, wanted))
             || wanted.compare(words, Qt::CaseInsensitive) == 0)
             return column;
         known << words;

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // A comparison as JSON, and its words.
 #include "engine/compare/run_comparison.h"
-#include "engine/record/deprecated_names.h"
 #include "engine/scenario/schema/json_text.h"
 
 #include <array>
@@ -100,8 +99,6 @@ nlohmann::ordered_json comparisonToJson(const RunComparison& comparison) {
     for (const ComparisonCaution caution : comparison.cautions)
         json["cautions"].push_back({{"id", cautionIds[static_cast<std::size_t>(caution)]},
             {"text", cautionText(caution)}});
-    addDeprecatedComparisonKeys(
-        json, comparison.first.result.v1Timing, comparison.second.result.v1Timing);
     return json;
 }
 

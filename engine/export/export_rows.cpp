@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/export/export_rows.h"
 
-#include "engine/record/deprecated_names.h"
 #include "engine/results/epoch_evaluation.h"
 #include "engine/results/phase_analysis.h"
 #include "engine/results/result.h"
@@ -30,38 +29,22 @@ std::string word(const std::array<std::string_view, size>& words, auto number) {
     return std::string(words.at(static_cast<std::size_t>(number)));
 }
 
-/// Appends the deprecated columns and then the newer ones, so that no column changes its position.
-std::vector<std::string> withLaterNodeColumns(std::vector<std::string> columns) {
-    for (const DeprecatedCell& cell : deprecatedNodeCells({}))
-        columns.emplace_back(cell.column);
-    columns.insert(columns.end(),
-        {"wait_bubble_s", "peak_microbatches", "activation_peak_bytes", "wait_compute_s"});
-    return columns;
-}
-
 RowCount writeNodes(const std::string& runFile, ExportTable& table, const StepFilter&) {
     const RunResult result = resultFromRecord(runFile);
     const int workers = result.scenario.cluster.workers;
-    const V1Timing timing = readV1Timing(runFile);
     for (const NodeAccount& account : result.accounts) {
         const WaitSums& waits = result.waits.at(static_cast<std::size_t>(account.node));
         const auto waited = [&](WaitCause cause) { return waits[static_cast<std::size_t>(cause)]; };
-        std::vector<Cell> cells{result.scenario.name, name(account.node, workers),
+        table.row({result.scenario.name, name(account.node, workers),
             std::string(account.node < workers ? "worker" : "server"), account.node,
             account.compute, account.exposedCommunication, account.wait, account.update,
             waited(WaitCause::Straggler), waited(WaitCause::Link), waited(WaitCause::Hub),
-            waited(WaitCause::Barrier), waited(WaitCause::Unexplained), account.sendBusy,
-            account.receiveBusy, account.finish, account.bytesSent.value,
-            account.bytesReceived.value, account.messagesSent, account.messagesReceived,
-            account.headerBytesSent, account.gradients, account.droppedEvents,
-            account.processorSeconds, account.memoryHeld.value, account.memoryPeak.value};
-        for (const DeprecatedCell& cell : deprecatedNodeCells(timing.node(account.node)))
-            std::visit([&cells](auto value) { cells.emplace_back(value); }, cell.value);
-        cells.emplace_back(waited(WaitCause::Bubble));
-        cells.emplace_back(account.peakMicrobatches);
-        cells.emplace_back(account.activationPeak.value);
-        cells.emplace_back(waited(WaitCause::Compute));
-        table.row(cells);
+            waited(WaitCause::Barrier), waited(WaitCause::Bubble), waited(WaitCause::Compute),
+            waited(WaitCause::Unexplained), account.sendBusy, account.receiveBusy, account.finish,
+            account.bytesSent.value, account.bytesReceived.value, account.messagesSent,
+            account.messagesReceived, account.headerBytesSent, account.gradients,
+            account.droppedEvents, account.processorSeconds, account.memoryHeld.value,
+            account.memoryPeak.value, account.peakMicrobatches, account.activationPeak.value});
     }
     return {static_cast<std::int64_t>(result.accounts.size()), result.ended};
 }
@@ -202,16 +185,15 @@ RowCount writeChanges(const std::string& runFile, ExportTable& table, const Step
     return {static_cast<std::int64_t>(result.changes.size()), result.ended};
 }
 
-void writeMessage(ExportTable& table, const MessageEvent& message, int workers, bool late) {
+void writeMessage(ExportTable& table, const MessageEvent& message, int workers) {
     table.row({std::string("message"), message.delivered, name(message.from, workers),
         name(message.to, workers), std::string(info(message.kind).id), message.step, message.part,
-        message.bytes.value, message.queued, message.start, message.firstBit, message.delivered,
-        late});
+        message.bytes.value, message.queued, message.start, message.firstBit, message.delivered});
 }
 
 void writeState(ExportTable& table, const StateEvent& state, int workers) {
     table.row({std::string("state"), state.at, name(state.node, workers), Cell(),
-        word(nodeStateIds, state.state), state.step, Cell(), Cell(), Cell(), Cell(), Cell(), Cell(),
+        word(nodeStateIds, state.state), state.step, Cell(), Cell(), Cell(), Cell(), Cell(),
         Cell()});
 }
 
@@ -219,8 +201,6 @@ RowCount writeEvents(const std::string& runFile, ExportTable& table, const StepF
     RunReader reader(runFile);
     const int workers = reader.scenario().cluster.workers;
     RowCount count;
-    const std::vector<bool> lateFlags = readV1LateFlags(runFile);
-    auto late = lateFlags.begin();
     const auto addState = [&](const StateEvent& state) {
         if (!isWanted(filter, state.step))
             return;
@@ -232,10 +212,9 @@ RowCount writeEvents(const std::string& runFile, ExportTable& table, const StepF
         for (const MessageEvent& message : batch.messages) {
             for (; state != batch.states.end() && state->at < message.delivered; ++state)
                 addState(*state);
-            const bool isLate = late != lateFlags.end() && *late++;
             if (!isWanted(filter, message.step))
                 continue;
-            writeMessage(table, message, workers, isLate);
+            writeMessage(table, message, workers);
             ++count.rows;
         }
         std::for_each(state, batch.states.end(), addState);
@@ -248,12 +227,13 @@ RowCount writeEvents(const std::string& runFile, ExportTable& table, const StepF
 std::span<const RowSet> rowSets() {
     static const std::array sets{
         RowSet{"nodes",
-            withLaterNodeColumns({"scenario", "node", "role", "rank", "compute_s",
-                "exposed_communication_s", "wait_s", "update_s", "wait_straggler_s", "wait_link_s",
-                "wait_hub_s", "wait_barrier_s", "wait_unexplained_s", "send_s", "receive_s",
+            {"scenario", "node", "role", "rank", "compute_s", "exposed_communication_s", "wait_s",
+                "update_s", "wait_straggler_s", "wait_link_s", "wait_hub_s", "wait_barrier_s",
+                "wait_bubble_s", "wait_compute_s", "wait_unexplained_s", "send_s", "receive_s",
                 "finish_s", "sent_bytes", "received_bytes", "messages_sent", "messages_received",
                 "sent_header_bytes", "gradients", "dropped_events", "processor_s",
-                "memory_held_bytes", "memory_peak_bytes"}),
+                "memory_held_bytes", "memory_peak_bytes", "peak_microbatches",
+                "activation_peak_bytes"},
             writeNodes},
         // Epochs are numbered by how many were trained at their end: 1 is the first.
         RowSet{"epochs",
@@ -277,7 +257,7 @@ std::span<const RowSet> rowSets() {
         // A message happens when it is delivered; a state when it begins.
         RowSet{"events",
             {"event", "at_s", "node", "to", "kind", "step", "part", "size_bytes", "queued_s",
-                "start_s", "first_bit_s", "delivered_s", deprecatedLateColumn},
+                "start_s", "first_bit_s", "delivered_s"},
             writeEvents},
     };
     return sets;

@@ -38,11 +38,10 @@ std::string harmless(std::string words) {
 
 /// Why the C libraries of the two may give different results; empty if they agree.
 std::string arithmeticDifference(const Introduction& machine, const Introduction& coordinator) {
-    const bool hasFingerprints = !machine.arithmetic.empty() && !coordinator.arithmetic.empty();
     // In a baseline run, a better processor starts its nodes without fused multiply-add. The
     // fingerprint that it took with that instruction does not describe those nodes.
     const bool switchesVariants = coordinator.maths == "baseline" && machine.maths != "baseline";
-    if (hasFingerprints && !switchesVariants) {
+    if (!switchesVariants) {
         if (machine.arithmetic == coordinator.arithmetic)
             return {};
         return "the mathematical functions of " + machine.name + " (glibc " + machine.library
@@ -52,10 +51,9 @@ std::string arithmeticDifference(const Introduction& machine, const Introduction
     if (machine.library == coordinator.library)
         return {};
     return machine.name + " has glibc " + machine.library + ", but the coordinator has "
-        + coordinator.library + ", so results may not be bit-identical"
-        + (hasFingerprints ? ". To compare their arithmetic instead, join with "
-                             "GLIBC_TUNABLES=glibc.cpu.hwcaps=-AVX2,-FMA,-AVX512F"
-                           : "");
+        + coordinator.library
+        + ", so results may not be bit-identical. To compare their arithmetic instead, join with "
+          "GLIBC_TUNABLES=glibc.cpu.hwcaps=-AVX2,-FMA,-AVX512F";
 }
 
 } // namespace
@@ -78,7 +76,7 @@ std::string toJson(const Introduction& machine) {
 Introduction introductionFromJson(std::string_view text) {
     try {
         const nlohmann::json object = parsedJson(text);
-        // Another version may say less or more.
+        // Optional, so that refusalOf() can name a machine whose version differs.
         const auto word = [&](const char* field) { return harmless(object.value(field, "")); };
         return {harmless(object.at("version")), object.at("protocol"), harmless(object.at("name")),
             std::clamp(object.value("cores", 1), 1, mostCores), object.value("all_cores", 1),
@@ -108,8 +106,7 @@ std::string refusalOf(const Introduction& machine, const Introduction& coordinat
             + ". All machines must use the same one: start the run with --maths " + machine.maths;
     if (std::string difference = arithmeticDifference(machine, coordinator); !difference.empty())
         return difference;
-    if (!machine.eigen.empty()
-        && machine.eigen != coordinator.eigen) // older builds do not report it
+    if (machine.eigen != coordinator.eigen)
         return machine.name + " has a Ringside built with Eigen " + machine.eigen
             + ", but the coordinator's uses " + coordinator.eigen
             + ", so results may not be bit-identical";

@@ -22,8 +22,8 @@ struct Introduction {
     std::string maths; ///< the best build of engine/nn that it has
     std::string library; ///< version of glibc; compared only if the fingerprints cannot be
     std::string eigen; ///< version of Eigen; 3.4 and 5.0 round differently
-    std::string arithmetic; ///< see arithmeticFingerprint(); older builds do not report it
-    std::string revision{}; ///< see engineSourceHash(); older builds do not report it
+    std::string arithmetic; ///< see arithmeticFingerprint()
+    std::string revision{}; ///< see engineSourceHash()
 };
 
 Introduction introduceThisMachine(const std::string& version);

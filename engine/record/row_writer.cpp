@@ -1,9 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/record/row_writer.h"
 
-#include "engine/record/deprecated_names.h"
 #include "engine/scenario/scenario.h"
-#include "engine/trace/change_text.h"
 
 namespace ringside {
 
@@ -26,13 +24,10 @@ RowWriter::RowWriter(const Database& database, const Scenario& scenario)
     , m_olderMachines(database,
           "DELETE FROM machine WHERE seq < (SELECT max(seq) FROM machine AS newer WHERE "
           "newer.first_node = machine.first_node)")
-    , m_account(database, insertInto("node", sqlColumns<NodeAccount>(), {"rank", "name"}))
-    , m_changeText(database, deprecatedChangeTextSql) { }
+    , m_account(database, insertInto("node", sqlColumns<NodeAccount>(), {"rank", "name"})) { }
 
 void RowWriter::write(const PendingRows& rows) {
     std::apply([&](const auto&... list) { (m_inserts.write(list), ...); }, rows.lists);
-    for (const auto& [seq, change] : std::get<std::vector<Numbered<ChangeEvent>>>(rows.lists))
-        m_changeText.run(seq, changeText(change, m_scenario));
     m_olderRuns.run();
     m_olderMachines.run();
     for (const NodeAccount& account : rows.accounts)

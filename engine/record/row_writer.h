@@ -69,7 +69,7 @@ public:
 private:
     Scenario m_scenario;
     OfSequencedRows<Inserts> m_inserts;
-    Statement m_olderRuns, m_olderMachines, m_account, m_changeText;
+    Statement m_olderRuns, m_olderMachines, m_account;
 };
 
 } // namespace ringside

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/record/schema.h"
 
-#include "engine/record/deprecated_names.h"
 #include "engine/record/model_tables.h"
 #include "engine/record/sql.h"
 #include "engine/record/stored_baseline.h"
@@ -72,7 +71,7 @@ std::string createTable(const std::string& head = "seq INTEGER PRIMARY KEY") {
         sql += ",\n    " + definition(column);
         words += column.words.words.empty() ? "" : enumTable(column.words);
     }
-    return sql + deprecatedSqlColumns(rowTable<Row>.name) + ");\n" + words;
+    return sql + ");\n" + words;
 }
 
 template <typename... Rows>

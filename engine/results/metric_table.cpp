@@ -270,7 +270,7 @@ constexpr auto rows = std::to_array<Metric>({
         "died",
         Group::Time, Units::Share, Neither, Scope::Setup, InSweeps | InLessons,
         [](Source s) -> Value { return complementOf(s.meanComputeShare); }, anyWorkload, {},
-        {.lesson = "idle", .former = "Idle share"}},
+        {.lesson = "idle"}},
     {"median_idle_share", "Median idle share",
         "The same for the median worker. A single straggler, which is never idle, does not lower "
         "it",
@@ -320,18 +320,16 @@ constexpr auto rows = std::to_array<Metric>({
     {"compute_s", "Compute time per worker",
         "The total of the run, as a mean over the workers",
         Group::Time, Units::Seconds, Neither, Scope::Run, InSweeps,
-        secondsPerWorker<&NodeAccount::compute>, anyWorkload, {},
-        {.former = "Computing of a worker"}},
+        secondsPerWorker<&NodeAccount::compute>},
     {"exposed_communication_s", "Exposed communication",
         "The same for the time in which a worker is blocked while sending",
         Group::Time, Units::Seconds, Neither, Scope::Run, InSweeps,
-        secondsPerWorker<&NodeAccount::exposedCommunication>, anyWorkload, {},
-        {.former = "Sending that blocks a worker"}},
+        secondsPerWorker<&NodeAccount::exposedCommunication>},
     {"wait_s", "Wait time per worker",
         "The same for the time in which it is blocked otherwise, including downtime before a "
         "restart",
         Group::Time, Units::Seconds, Neither, Scope::Run, InSweeps,
-        secondsPerWorker<&NodeAccount::wait>, anyWorkload, {}, {.former = "Waiting of a worker"}},
+        secondsPerWorker<&NodeAccount::wait>},
     {"wait_straggler_s", "Wait time: straggler",
         "The wait time per worker with that cause",
         Group::Time, Units::Seconds, Neither, Scope::Run, InSweeps,
@@ -380,8 +378,7 @@ constexpr auto rows = std::to_array<Metric>({
         "The estimated peak of the fullest worker: weights, gradients, optimizer state, "
         "activations and buffers. For a transformer, the lower end of the estimate",
         Group::Memory, Units::Bytes, Less, Scope::Setup, InSweeps | InRunJson | InCompare | InPredict,
-        [](Source s) -> Value { return peakWorkerMemory(s.scenario).total(); }, hasMemoryEstimate,
-        {}, {.former = "Peak memory|Memory"}},
+        [](Source s) -> Value { return peakWorkerMemory(s.scenario).total(); }, hasMemoryEstimate},
     {"memory_peak_bytes", "Peak model state, largest node",
         "Counted during the run, with temporary buffers",
         Group::Memory, Units::Bytes, Less, Scope::Phase, InCompare,
@@ -433,13 +430,13 @@ constexpr auto rows = std::to_array<Metric>({
         Group::Learning, Units::Number, Less, Scope::Run, InSweeps,
         [](Source s) -> Value {
             return s.reachedTarget ? Value(s.reachedTarget->rounds) : std::nullopt;
-        }, anyWorkload, IsCount | NeedsAllRuns, {.former = "Rounds to the target"}},
+        }, anyWorkload, IsCount | NeedsAllRuns},
     {"time_to_target_s", "Time to target",
         "The cluster time until then",
         Group::Learning, Units::Seconds, Less, Scope::Run, InSweeps,
         [](Source s) -> Value {
             return s.reachedTarget ? Value(s.reachedTarget->at.seconds()) : std::nullopt;
-        }, anyWorkload, NeedsAllRuns, {.former = "Time to the target"}},
+        }, anyWorkload, NeedsAllRuns},
     {"mean_quorum", "Mean quorum",
         "Eager-SGD: the workers that have a gradient ready when a round starts, as a mean over "
         "the rounds",
@@ -467,7 +464,7 @@ constexpr auto rows = std::to_array<Metric>({
         Group::Learning, Units::Share, Neither, Scope::Run, InSweeps,
         [](Source s) -> Value {
             return s.run->eager ? Value(s.run->eager->ledger().neverAppliedShare()) : std::nullopt;
-        }, anyWorkload, {}, {.former = "Gradients never applied"}},
+        }},
     {"drift_over_bound", "Largest drift / published bound",
         "Eager-SGD: the bound holds up to 1; empty where it does not apply",
         Group::Learning, Units::Number, Neither, Scope::Run, InSweeps,

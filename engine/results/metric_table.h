@@ -40,10 +40,9 @@ enum MetricTrait : std::uint8_t {
 
 /// One result: a number that Ringside reports about a run, a prediction or a sweep.
 struct Metric {
-    /// Released names that differ from the id.
+    /// Names in outputs that differ from the id.
     struct Names {
         std::string_view runJson, compare, predict, lesson;
-        std::string_view former; ///< other names that charts accept, separated by "|"
     };
     /// How a chart shows the value, if not as its `unit` implies.
     struct Scale {

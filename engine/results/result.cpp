@@ -2,7 +2,6 @@
 #include "engine/results/result.h"
 
 #include "engine/catalog/catalog.h"
-#include "engine/record/deprecated_names.h"
 #include "engine/record/measured_scenario.h"
 #include "engine/record/schema.h"
 #include "engine/results/fault_schedule.h"
@@ -351,7 +350,6 @@ void addMetrics(Json& json, const RunResult& result) {
 RunResult resultFromRecord(
     const std::string& path, const StepEstimator& estimator, const std::function<void()>& onBatch) {
     RunResult result = Gatherer(path, estimator).gather(onBatch);
-    result.v1Timing = readV1Timing(path);
     result.data = readRecordedData(path);
     return result;
 }
@@ -433,7 +431,6 @@ nlohmann::ordered_json resultToJson(const RunResult& result) {
                                         : std::string_view("unfinished")},
         {"reason", reasonOf(result)}, {"deaths", deaths}, {"restarts", restarts},
         {"missed_faults", missed}};
-    addDeprecatedResultKeys(json, result.v1Timing);
     return json;
 }
 

@@ -3,7 +3,6 @@
 
 #include "engine/record/model_tables.h"
 #include "engine/record/record.h"
-#include "engine/record/v1_timing.h"
 #include "engine/results/phase_times.h"
 #include "engine/results/run_verdict.h"
 #include "engine/results/steady_state_totals.h"
@@ -51,7 +50,6 @@ struct RunResult {
     /// Planned faults and changes that did not come before the run ended.
     std::vector<Remark> missedFaults;
     std::int64_t appliedGradients = 0; ///< synchronous kinds: in their own round
-    V1Timing v1Timing; ///< for deprecated outputs
     RecordedData data;
 };
 

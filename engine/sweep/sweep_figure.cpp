@@ -17,12 +17,11 @@ std::string textOfKey(const nlohmann::json& source, const char* name) {
         : std::string();
 }
 
-/// Wall time, file names and predictions are not results of the run. A figure from an earlier
-/// release may lack the sample count.
+/// Wall time, file names and predictions are not results of the run. A stored cell may be empty.
 bool isCompared(const std::string& column, const std::string& stored) {
     constexpr std::string_view ignored[]{"wall_s", "record", "data.path", "corrected_epoch_s",
         "printed_epoch_s", "model_epoch_s", "model_source", stalenessColumn};
-    // The causes of waiting are an analysis, which later releases may correct.
+    // The causes of waiting come from an analysis, not from the run.
     const bool isCause = column.starts_with("wait_") && column != "wait_s";
     return !stored.empty() && !isCause && std::ranges::count(ignored, column) == 0;
 }

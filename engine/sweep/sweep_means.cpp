@@ -26,19 +26,6 @@ std::size_t columnOf(const std::vector<std::string>& columns, const std::string&
     return static_cast<std::size_t>(std::ranges::find(columns, name) - columns.begin());
 }
 
-/// The columns of sweep-means.csv. Those of earlier releases keep their positions.
-std::vector<std::string> meanColumns() {
-    std::vector<std::string> columns{"step_s", "epoch_s", "whole_epoch_s", "samples_per_s",
-        "compute_s", "exposed_communication_s", "wait_s", "train_loss", "test_loss",
-        "test_accuracy", "corrected_epoch_s", "samples_processed", "model_epoch_s",
-        "printed_epoch_s", lateStreakColumn, stalenessColumn, "tokens_per_s", neverAppliedColumn,
-        driftColumn, safeDriftColumn, targetRoundsColumn, targetTimeColumn};
-    for (const std::string& column : sweepResultColumns())
-        if (std::ranges::count(columns, column) == 0)
-            columns.push_back(column);
-    return columns;
-}
-
 } // namespace
 
 const std::vector<std::string>& sweepResultColumns() {
@@ -195,7 +182,7 @@ std::string sweepMeansText(const SweepPlan& plan, const std::vector<SweepMean>& 
     for (const SweepAxis& axis : plan.axes)
         text += csvCell(axis.path) + ',';
     text += "runs";
-    const std::vector<std::string> columns = meanColumns();
+    const std::vector<std::string>& columns = sweepResultColumns();
     for (const std::string& name : columns)
         text += ',' + name + ',' + name + "_95";
     text += "\r\n";

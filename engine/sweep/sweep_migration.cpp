@@ -34,14 +34,12 @@ int integerInCell(const std::string& cell) {
     return value;
 }
 
-/// Columns are only ever added, so an earlier header is a proper subset of the current one.
-bool isEarlierHeader(const CsvLine& header, const CsvLine& columns, std::size_t firstResult) {
-    const auto isKnown
-        = [&](const std::string& name) { return std::ranges::count(columns, name) > 0; };
-    return header.size() > firstResult && header.size() < columns.size()
+/// A table of this sweep has its varied fields, and then the outcome and any results.
+bool needsMigration(const CsvLine& header, const CsvLine& columns, std::size_t firstResult) {
+    return header != columns && header.size() > firstResult
         && std::equal(
             header.begin(), header.begin() + std::ptrdiff_t(firstResult) + 1, columns.begin())
-        && std::ranges::count(header, "record") == 1 && std::ranges::all_of(header, isKnown);
+        && std::ranges::count(header, "record") == 1;
 }
 
 std::optional<RunResult> storedRunResult(const std::string& folder, const std::string& file) {
@@ -108,8 +106,6 @@ std::optional<CsvLine> migratedRow(const CsvLine& header, const CsvLine& row, co
     const std::size_t firstResult = firstResultColumn(plan);
     ResultCells cells{{"wait_bubble_s", decimal(0)}}; // tables without it have no pipelines
     cells["wait_compute_s"] = decimal(0); // earlier tables count it in wait_straggler_s
-    for (const DeprecatedCell& cell : deprecatedRunCells({}))
-        cells[std::string(cell.column)] = deprecatedCellText(cell);
     for (std::size_t i = firstResult; i < row.size(); ++i)
         cells[header[i]] = row[i];
     const Scenario scenario = scenarioAt(plan, valuesAt(plan, *place));
@@ -129,11 +125,6 @@ std::optional<CsvLine> migratedRow(const CsvLine& header, const CsvLine& row, co
 
 } // namespace
 
-std::string deprecatedCellText(const DeprecatedCell& cell) {
-    const auto* count = std::get_if<std::int64_t>(&cell.value);
-    return count ? std::to_string(*count) : decimal(std::get<double>(cell.value));
-}
-
 std::vector<CsvLine> parseSweepLines(std::string_view text, const SweepPlan& plan) {
     std::vector<CsvLine> lines = csvRows(text);
     for (CsvLine& cells : lines)
@@ -151,7 +142,7 @@ std::vector<CsvLine> parseSweepLines(std::string_view text, const SweepPlan& pla
 bool migrateSweepLines(
     std::vector<CsvLine>& lines, const SweepPlan& plan, const std::optional<std::string>& folder) {
     CsvLine columns = sweepColumns(plan);
-    if (lines.empty() || !isEarlierHeader(lines.front(), columns, firstResultColumn(plan)))
+    if (lines.empty() || !needsMigration(lines.front(), columns, firstResultColumn(plan)))
         return false;
     for (std::size_t i = 1; i < lines.size(); ++i)
         lines[i] = migratedRow(lines.front(), lines[i], plan, folder).value_or(CsvLine(1));

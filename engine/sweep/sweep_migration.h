@@ -1,18 +1,15 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/record/deprecated_names.h"
 #include "engine/sweep/sweep_plan.h"
 
 namespace ringside {
 
-/// The value as sweep.csv holds it.
-std::string deprecatedCellText(const DeprecatedCell&);
-
 /// Converts the lines of a sweep.csv from an earlier release, header first, to the current columns
-/// and run order. Cells are matched by column name. Sample counts and throughput are recomputed,
-/// from the run files in `folder` where the scenario does not determine them. Newer results are
-/// derived from the row. What cannot be recovered stays empty, and a damaged row stays invalid.
+/// and run order. Cells are matched by column name, and unknown columns are dropped. Sample counts
+/// and throughput are recomputed, from the run files in `folder` where the scenario does not
+/// determine them. Newer results are derived from the row. What cannot be recovered stays empty,
+/// and a damaged row stays invalid.
 ///
 /// Returns false, and changes nothing, if the table is current or belongs to another sweep.
 bool migrateSweepLines(std::vector<std::vector<std::string>>& lines, const SweepPlan&,

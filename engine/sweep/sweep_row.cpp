@@ -2,13 +2,11 @@
 #include "engine/export/export_table.h"
 #include "engine/prediction/epoch_estimate.h"
 #include "engine/prediction/estimator.h"
-#include "engine/record/deprecated_names.h"
 #include "engine/record/schema.h"
 #include "engine/results/metric_table.h"
 #include "engine/scenario/schema/scenario_json.h"
 #include "engine/scenario/transformer/transformer_memory.h"
 #include "engine/scenario/workload.h"
-#include "engine/sweep/sweep_migration.h"
 #include "engine/sweep/sweep_table.h"
 
 #include <algorithm>
@@ -18,32 +16,13 @@ namespace ringside {
 
 namespace {
 
-/// The columns of earlier releases, which keep their positions. Other results follow in the order
-/// of their table.
-std::vector<std::string> releasedColumns() {
-    std::vector<std::string> columns{"outcome", "reason", "kind", "architecture", "workers",
-        "servers", "batch", "seed", "steps", "step_s", "epoch_s", "whole_epoch_s", "samples_per_s",
-        "cluster_s", "wall_s", "compute_s", "exposed_communication_s", "wait_s", "wait_straggler_s",
-        "wait_link_s", "wait_hub_s", "wait_barrier_s", "wait_unexplained_s", "bytes_step_worker",
-        "train_loss", "test_loss", "test_accuracy", "corrected_epoch_s", "printed_epoch_s",
-        "weights_sha256", "record", "samples_processed", "model_epoch_s", "model_source"};
-    for (const DeprecatedCell& cell : deprecatedRunCells({}))
-        columns.emplace_back(cell.column);
-    columns.insert(columns.end(),
-        {"wait_bubble_s", "wait_compute_s", lateStreakColumn, stalenessColumn, "tokens_per_s",
-            "memory_verdict", neverAppliedColumn, driftColumn, safeDriftColumn, targetRoundsColumn,
-            targetTimeColumn, slowdownColumn, shapedModelColumn, hostBusyColumn,
-            disturbanceColumn});
-    return columns;
-}
-
 /// The columns after the run, the repeat and the varied fields.
 const std::vector<std::string>& resultColumns() {
     static const std::vector<std::string> all = [] {
-        std::vector<std::string> columns = releasedColumns();
+        std::vector<std::string> columns{"outcome", "reason", "kind", "architecture", "seed",
+            "record", "weights_sha256", "memory_verdict", "model_source", disturbanceColumn};
         for (const Metric& metric : metricTable())
-            if ((metric.outputs & InSweeps) && metric.scope != MetricScope::Sweep
-                && std::ranges::count(columns, metric.id) == 0)
+            if ((metric.outputs & InSweeps) && metric.scope != MetricScope::Sweep)
                 columns.emplace_back(metric.id);
         return columns;
     }();
@@ -76,8 +55,6 @@ std::map<std::string, std::string> textCells(const SweepPoint& point, const RunR
         {"record", point.file}, {"memory_verdict", std::string(memoryVerdictId(scenario))}};
     if (run.hasShapedLinks() && run.disturbance != Disturbance::None)
         cells[disturbanceColumn] = disturbanceIds[static_cast<std::size_t>(run.disturbance)];
-    for (const DeprecatedCell& cell : deprecatedRunCells(result.v1Timing))
-        cells[std::string(cell.column)] = deprecatedCellText(cell);
     return cells;
 }
 

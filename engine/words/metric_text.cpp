@@ -49,8 +49,8 @@ ChartUnit chartUnit(const Metric& metric, const Scenario& scenario) {
 bool isNameOf(const Metric& metric, const QString& name) {
     const auto text
         = [](std::string_view view) { return QString::fromStdString(std::string(view)); };
-    QStringList names = text(metric.names.former).split(u'|');
-    names << text(metric.id) << text(metric.label) << metricLabel(metric);
+    QStringList names{text(metric.id), text(metric.id).replace(u'_', u' '), text(metric.label),
+        metricLabel(metric)};
     for (const MetricOutput output : {InRunJson, InCompare, InPredict, InLessons})
         names << text(metric.nameIn(output));
     return !name.isEmpty() && std::ranges::any_of(names, [&](const QString& known) {

@@ -155,7 +155,7 @@ def field_tables(cli: Path) -> str:
 
 def describe_table(database: sqlite3.Connection, name: str, sql: str, enumerations: dict[str, str]) -> str:
     """`enumerations` has the text for each lookup table's words. Their first use replaces it by a link."""
-    rows, common, deprecated = [], [], []
+    rows, common = [], []
     for _, column, kind, *_ in database.execute(f'PRAGMA table_info("{name}")'):
         if column == "seq":
             continue
@@ -167,16 +167,13 @@ def describe_table(database: sqlite3.Connection, name: str, sql: str, enumeratio
         if lookup in enumerations:
             about = f"{rest}; an id in `{lookup}`{enumerations[lookup]}"
             enumerations[lookup] = f", as in [{name}](#{name})"
-        if about == "deprecated":
-            deprecated.append(f"`{column}`")
-        elif COMMON_COLUMNS.get(column) == about:
+        if COMMON_COLUMNS.get(column) == about:
             common.append(f"`{column}`")
         else:
             rows.append([f"`{column}`" + ("" if kind.lower() == "integer" else f" ({kind.lower()})"), about])
     summary = sql.partition("/* ")[2].partition(" */")[0]
     return (f"## {name}\n\n{summary[0].upper()}{summary[1:]}."
             + (f" Common columns: {', '.join(common)}." if common else "")
-            + (f" Deprecated: {', '.join(deprecated)}." if deprecated else "")
             + "\n\n" + table(["Column", "Meaning"], rows))
 
 

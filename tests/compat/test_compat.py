@@ -4,6 +4,7 @@
 import csv
 import json
 import os
+import re
 import tarfile
 import tempfile
 import unittest
@@ -16,8 +17,9 @@ from tiers import by_tier, not_in_quick_tier
 
 RELEASES = Path(__file__).resolve().parent / "releases"
 INTERFACES = {path.parent.name: json.loads(path.read_text()) for path in RELEASES.glob("*/interface.json")}
+CHANGELOG_SPANS = set(re.findall(r"`([^`]+)`", (RELEASES.parents[2] / "CHANGELOG.md").read_text()))
 V1, V2, V3 = "3fda99e", "0eae6ae4", "8e6d637e"  # by run file version
-V3_OPTIONAL_TABLES, WITH_SCRIPTS, WITH_PAGE = "fe3c38d6", "649fa7d1", "f786032a"
+WITH_SCRIPTS, WITH_PAGE = "649fa7d1", "f786032a"
 WITH_RETIRED_RULES = "61f22154"
 # These have every kind of stored file between them.
 SAMPLED = by_tier([V1, WITH_SCRIPTS], list(INTERFACES), list(INTERFACES))
@@ -31,6 +33,12 @@ READERS = {
     ".hf": [["import"]],
     ".script": [],  # run by test_script_is_recorded_as_before, which needs PyTorch
 }
+
+
+def is_announced(name: str) -> bool:
+    """Whether the changelog has this flag, column or key in backticks, or the key that holds it."""
+    parts = name.split()[-1].split(".")
+    return any(span in parts or span.split("=")[0].split(".")[-1] == parts[-1] for span in CHANGELOG_SPANS)
 
 
 def by_column(lines: list[list[str]]) -> list[dict[str, str]]:
@@ -61,14 +69,15 @@ class CompatibilityTest(unittest.TestCase):
         return self.work / release
 
     def assert_contains(self, row: dict[str, str], old: dict[str, str]) -> None:
-        self.assertEqual({column: row.get(column) for column in old}, old)
+        kept = {column: cell for column, cell in old.items() if column in row or not is_announced(column)}
+        self.assertEqual({column: row.get(column) for column in kept}, kept)
 
     @not_in_quick_tier
-    def test_no_name_is_lost(self) -> None:
-        self.assertLessEqual({V1, V3, V3_OPTIONAL_TABLES, WITH_SCRIPTS}, set(INTERFACES))
-        names = interface_names(self.work)
-        for release, saved in INTERFACES.items():
-            self.assertEqual(set(saved["names"]) - names, set(), release)
+    def test_the_changelog_announces_every_removed_name(self) -> None:
+        """Only the latest release has a list of names."""
+        [released] = [saved["names"] for saved in INTERFACES.values() if "names" in saved]
+        self.assertEqual([name for name in sorted(set(released) - interface_names(self.work))
+                          if not is_announced(name)], [])
 
     def test_every_stored_file_is_read_and_left_unchanged(self) -> None:
         """The sweep folder has its own test. A file of an unknown kind fails this one."""
@@ -115,28 +124,10 @@ class CompatibilityTest(unittest.TestCase):
         traffic = "SELECT step, count(*), sum(bytes) FROM message GROUP BY step"
         self.assertEqual(sql(self.work / "new.ringside", traffic), sql(old / "script.ringside", traffic))
 
-    def test_version_1_reports_what_it_stored(self) -> None:
-        run = self.unpack(V1) / "ps.ringside"
-        late = [round(float(row["delivered_s"]) * 1e12) for row in by_column(exported(run, "events"))
-                if row["late"] == "true"]
-        self.assertEqual(late, [sql(run, "SELECT delivered_ps FROM message WHERE late")[0][0]])
-        nodes = by_column(exported(run, "nodes"))
-        self.assertEqual([node["late_messages"] for node in nodes], ["0", "0", "0", "0", "1"])
-        # Of the 116 events of worker 0, 45 were under 64 us late and 28 between 64 and 128 us.
-        self.assertAlmostEqual(float(nodes[0]["lateness_p50_s"]) * 1e6, 64 + 64 * (58 - 45) / 28)
-        sql(run, "UPDATE run SET time_dilation = 4, dilation_stamped = 1")
-        sql(run, "UPDATE scenario SET json = json_set(json, '$.cluster.time_dilation', 4)")
-        result = inspect(run)
-        self.assertEqual((result["time_dilation"], result["scenario"]["cluster"]["time_dilation"]), (4, 4))
-        self.assertEqual(result["fidelity"]["late_messages"], 1)
-        self.assertEqual(json.loads(cli("compare", run, run, "--json"))["first"]["stamps"],
-                         ["measured", "dilated", "oversubscribed"])
-
     def test_version_2_exports_the_same_cells(self) -> None:
         old = self.unpack(V2)
         run = old / "slowed.ringside"
         self.assertEqual(sql(run, "PRAGMA user_version"), [(2,)])
-        self.assertEqual(inspect(run)["time_dilation"], 1)
         for table in ("nodes", "epochs", "rounds", "changes", "events"):
             stored = by_column(csv_lines(old / f"{table}.csv"))
             for row, old_row in zip(by_column(exported(run, table)), stored, strict=True):
@@ -147,14 +138,6 @@ class CompatibilityTest(unittest.TestCase):
                     self.assertAlmostEqual(sum(float(row[name]) for name in causes),
                                            sum(float(old_row.pop(name)) for name in causes))
                 self.assert_contains(row, old_row)
-
-    def test_new_runs_fill_the_deprecated_columns(self) -> None:
-        run = self.work / "new.ringside"
-        cli("simulate", self.unpack(V2) / "slowed.ringside", "--record", run)
-        self.assertEqual(sql(run, "SELECT time_dilation FROM run"), [(1,)])
-        self.assertEqual(sql(run, "SELECT sum(late) FROM message"), [(0,)])
-        self.assertEqual(inspect(run)["fidelity"]["late_messages"], 0)
-        self.assertEqual(sql(run, "SELECT text FROM change"), [(by_column(exported(run, "changes"))[0]["text"],)])
 
     def test_sweeps_resume_and_keep_their_cells(self) -> None:
         for release in SAMPLED:

@@ -188,9 +188,8 @@ class Manual(unittest.TestCase):
 
     def test_every_column_of_a_sweep_is_described(self):
         header = self.shell("ringside-cli sweep first-run --simulate --vary training.epochs=1,2 --out s >/dev/null;"
-                            "ringside-cli export s --what chart:study --result 'Waiting of a worker' --to s.csv;"
                             "head -n 1 s/sweep.csv")
-        text = (DOCS / "reference/output.md").read_text() + (DOCS / "reference/compatibility.md").read_text()
+        text = (DOCS / "reference/output.md").read_text()
         self.assertEqual([name for name in header.strip().split(",") if f"`{name}`" not in text], ["training.epochs"])
 
     def test_commands_of_the_guides_succeed(self):

@@ -44,13 +44,6 @@ private slots:
         QVERIFY(!refusalOf(lab("2.36", "a"), lab("2.36", "b")).empty());
     }
 
-    void withoutAFingerprintVersionsDecide() {
-        QCOMPARE(refusalOf(lab("2.36", ""), lab("2.36", "a")), "");
-        QCOMPARE(refusalOf(lab("2.41", ""), lab("2.36", "a")),
-            "lab has glibc 2.41, but the coordinator has 2.36, so results may not be "
-            "bit-identical");
-    }
-
     void aFingerprintOfOtherVariantsIsIgnored() {
         const Introduction coordinator = lab("2.36", "a", "baseline");
         QCOMPARE(refusalOf(lab("2.36", "b"), coordinator), "");

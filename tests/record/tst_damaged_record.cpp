@@ -126,8 +126,7 @@ void DamagedRecord::tellsWhatIsWrongInATable_data() {
         " update_ps, send_busy_ps, receive_busy_ps, finish_ps, bytes_sent, bytes_received, "
         "messages_sent,"
         " messages_received, header_bytes_sent, gradients, dropped_events, processor_s,"
-        " memory_held_bytes, memory_peak_bytes, peak_microbatches, activation_peak_bytes, "
-        "overrun_steps, late_messages, slips, lateness"
+        " memory_held_bytes, memory_peak_bytes, peak_microbatches, activation_peak_bytes"
         " FROM node WHERE rank = 0",
         "not a node of this run");
     row("no scenario", "DELETE FROM scenario", "contains no scenario");

@@ -113,9 +113,9 @@ void Record::readsFilesOfVersionOne() {
     {
         Database database(path(), SQLITE_OPEN_READWRITE);
         database.execute("PRAGMA user_version = 1;"
-                         "UPDATE message SET late = 1;"
-                         "UPDATE step SET overrun = 1;"
-                         "UPDATE change SET text = 'It is slow.';"
+                         "ALTER TABLE message ADD COLUMN late DEFAULT 1;"
+                         "ALTER TABLE step ADD COLUMN overrun DEFAULT 1;"
+                         "ALTER TABLE change ADD COLUMN text DEFAULT 'It is slow.';"
                          "ALTER TABLE note DROP COLUMN topic;"
                          "ALTER TABLE \"end\" DROP COLUMN node");
         for (const char* column : {"peer", "step", "amount"})

@@ -102,7 +102,7 @@ void Result::hasTheKeysOfTheContract() {
         "samples_per_s tokens_per_s training_s scaling_efficiency mfu samples_processed steps "
         "cluster_s wall_s peak_memory_bytes processor_load gradients totals_complete "
         "memory_verdict verdict nodes evaluations ledger replicas_identical weights_sha256 "
-        "maths_variant calibration policy outcome time_dilation fidelity");
+        "maths_variant calibration policy outcome");
     QCOMPARE(keysOf(json["nodes"][0]).join(' '),
         "node role rank compute_s exposed_communication_s wait_s wait_by_cause_s send_s receive_s "
         "finish_s "

@@ -17,7 +17,7 @@ SWEEPS = {
     "transformer": "llama-3-8b --set training_tokens=1B --vary workers=8,16",
 }
 UNITS = {"%": 100, "ms": 1e3, "kB": 1e-3, "MB": 1e-6, "GB": 1e-9, "GiB": 2**-30}
-NO_RESULTS = {"run", "repeat", "seed", "wait_cpu_s", "time_dilation", "overrun_steps", "late_messages", "slips"}
+NO_RESULTS = {"run", "repeat", "seed"}
 
 
 def number(cell):
@@ -120,7 +120,8 @@ class Results(Case):
 
     def test_the_table_of_an_earlier_release_gains_the_derived_results(self):
         rows = self.sweep("transformer")
-        released = list(rows[0])[:list(rows[0]).index("disturbance") + 1]
+        released = ["run", "repeat", "cluster.workers", "outcome", "kind", "step_s", "samples_per_s", "cluster_s",
+                    "compute_s", "record", "samples_processed", "slips", "tokens_per_s"]
         with (self.folder / "transformer/sweep.csv").open("w", newline="") as file:
             table = csv.DictWriter(file, released, extrasaction="ignore")
             table.writeheader()

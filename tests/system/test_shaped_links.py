@@ -128,7 +128,6 @@ class Shaping(Case):
             self.assertEqual(shaped["kind"], "measured")
             self.assertEqual(shaped["scenario"], simulated["scenario"])
             self.assertEqual(shaped["weights_sha256"], simulated["weights_sha256"])
-            self.assertEqual(shaped["time_dilation"], 1)
             self.assertNotIn("shaped_links", simulated)
             links = shaped["shaped_links"]
             self.assertGreater(links["slowdown"], 1)

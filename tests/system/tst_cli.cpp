@@ -183,7 +183,7 @@ void Cli::resultHasItsKeys() {
         = words("kind version scenario steps_per_epoch cluster_s wall_s epoch_s mean_epoch_s "
                 "whole_epoch_s steps gradients samples_processed samples_per_s totals_complete "
                 "nodes evaluations ledger processor_load replicas_identical weights_sha256 "
-                "maths_variant calibration policy outcome time_dilation fidelity model verdict "
+                "maths_variant calibration policy outcome model verdict "
                 "mean_step_s tokens_per_s memory_verdict scaling_efficiency mfu peak_memory_bytes "
                 "training_s");
     expected.sort();

@@ -34,9 +34,8 @@ Enum savedEnum(std::span<const std::string_view> ids, const std::string& id) {
     return static_cast<Enum>(found - ids.begin());
 }
 
-/// Earlier releases require the key "file".
 SavedJson savedSettings(const TriedRow& row) {
-    SavedJson json{{"file", ""}, {"run", row.run.toStdString()}, {"phase", row.phaseIndex},
+    SavedJson json{{"run", row.run.toStdString()}, {"phase", row.phaseIndex},
         {"kind", runKindIds[static_cast<std::size_t>(row.kind)]}, {"faults", SavedJson::array()},
         {"scenario", jsonText(scenarioToJson(row.phase.scenario))},
         {"request", row.setup->request.toText()}};
