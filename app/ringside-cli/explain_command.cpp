@@ -43,7 +43,7 @@ std::string waterfallTable(const Residuals& found) {
                 shareText(found.gap[part], whole)});
     table.add({std::string(runKindIds[static_cast<std::size_t>(found.kind)]),
         fixedText(found.measuredSeconds, 4), deviationText(found.deviation())});
-    if (found.isOneComputer)
+    if (!found.has(GapPart::Compute))
         return table.text();
     return table.text()
         + "The indented rows add up to the gap between the prediction (first row) and the run "

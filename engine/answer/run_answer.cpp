@@ -54,6 +54,7 @@ PhaseResult recordedResult(const ComparedRun& run, const ComparedPhase* phase) {
     result.verdict = phase ? phase->verdict : run.result.verdict;
     result.isMeasured = run.result.run.kind == RunKind::Measured;
     result.run = &run.result.run;
+    result.isOpened = true;
     const RunMetrics metrics = phase ? phase->metrics : runMetrics(run.result);
     double seconds
         = isTimedPerStep(result.phase.scenario) ? metrics.stepSeconds : metrics.wholeEpochSeconds;
@@ -64,6 +65,10 @@ PhaseResult recordedResult(const ComparedRun& run, const ComparedPhase* phase) {
     if (seconds > 0)
         result.seconds = seconds;
     return result;
+}
+
+bool isRunReproduced(const ComparedRun& run) {
+    return !run.result.verdict || run.result.verdict->isReproduced;
 }
 
 /// Only for its note.
@@ -86,6 +91,7 @@ AnswerQuestion questionOfTwoRuns(const ComparedRun& run, const ComparedRun& firs
             *choice.chosen, earlier, QCoreApplication::translate("Tried", "the first run")};
     AnswerQuestion question = questionOfPhase(own, setup);
     question.facts.other = {other.seconds};
+    keepTimesOfRuns(question, run, first);
     if (hasFault || other.isMeasured || !own.seconds || !other.seconds)
         question.ownInput = question.baselineInput = std::nullopt;
     return question;
@@ -100,35 +106,35 @@ AnswerQuestion questionOfOneRun(const ComparedRun& run) {
                 before = std::move(earlier);
         return questionOfFault(own, before);
     }
-    const std::optional<ComparedSetup> setup = run.baseline && runMetrics(run.result).steps > 0
+    const bool hasSteps = runMetrics(run.result).steps > 0;
+    std::optional<ComparedSetup> setup = run.baseline && hasSteps
         ? restoredSetup(*run.baseline, own.phase.scenario)
         : std::nullopt;
-    if (!setup) {
+    const bool isIllustration = setup && run.baseline->isReduced
+        && !smallerStepText(setup->scenario, own.phase.scenario).isEmpty();
+    if (!setup || (isIllustration && !isRunReproduced(run))) {
         AnswerQuestion question = questionOfPhase(own, setupWithoutBaseline(own.phase.scenario));
-        if (!run.phase() || runMetrics(run.result).steps == 0) // its own time is exact
+        if (!hasSteps)
             question.ownInput.reset();
         return question;
     }
-    if (!smallerStepText(setup->scenario, own.phase.scenario).isEmpty()
-        && run.baseline->isReduced) {
+    if (isIllustration) {
         own.phase.scenario = setup->scenario;
         own.seconds.reset();
         own.illustration = &run.result.scenario;
     }
+    own.storedBaseline = &*run.baseline;
     AnswerQuestion question = questionOfPhase(own, *setup);
-    question.facts.other = {question.baselineInput ? std::nullopt : run.baseline->seconds};
-    question.setup = setup;
+    question.setup = std::move(setup);
     return question;
 }
 
-/// Two runs keep their recorded times, so only their difference is simulated.
-SimulatedAnswer simulateQuestion(
-    const AnswerQuestion& question, bool keepsTimes, const AnswerEstimator& estimate) {
+SimulatedAnswer simulateQuestion(const AnswerQuestion& question, const AnswerEstimator& estimate) {
     const std::optional<ModelInput>&own = question.ownInput, &other = question.baselineInput;
     SimulatedAnswer found;
-    if (own && !keepsTimes)
+    if (own && !question.keepsOwnTime)
         found.own = timeOfEstimate(own->scenario, estimate(*own));
-    if (other && !keepsTimes)
+    if (other && question.baselineTime != BaselineTime::OfRun)
         found.other = timeOfEstimate(other->scenario, estimate(*other));
     if (own && other)
         found.difference = differenceText(*own, *other, estimate);
@@ -205,8 +211,7 @@ SetupAnswer runAnswer(
     if (hasFailed(run) || (first && hasFailed(*first)))
         return answerWithFailure(run, first);
     const AnswerQuestion question = first ? questionOfTwoRuns(run, *first) : questionOfOneRun(run);
-    SetupAnswer answer
-        = answerOfQuestion(question, simulateQuestion(question, first != nullptr, estimate));
+    SetupAnswer answer = answerOfQuestion(question, simulateQuestion(question, estimate));
     if (!first && answer.own.fits && result.verdict
         && needsOwnVerdict(run, question.facts, *result.verdict)) {
         // After a fault, the headline's factor is the cost that the verdict cannot give.
@@ -255,11 +260,28 @@ AnswerQuestion questionOfPhase(const PhaseResult& own, const ComparedSetup& setu
         facts.verdict = own.verdict;
     if (own.run && own.run->hasShapedLinks())
         facts.note += u' ' + shapedRunNote(*own.run);
-    if (!own.isMeasured)
-        question.ownInput = simulationInput(facts.scenario);
-    if (setup.baseline && !own.isMeasured)
+    question.keepsOwnTime = own.isOpened && own.seconds && !own.illustration;
+    if (const StoredBaseline* stored = own.storedBaseline; stored && stored->seconds
+        && setup.baseline && haveSameSettings(stored->scenario, setup.baseline->scenario)) {
+        facts.other = {stored->seconds};
+        question.baselineTime = BaselineTime::Stored;
+    }
+    question.hasPrice = !facts.verdict || facts.verdict->isReproduced;
+    if (own.isMeasured || (facts.verdict && !facts.verdict->isReproduced))
+        return question;
+    question.ownInput = simulationInput(facts.scenario);
+    if (setup.baseline)
         question.baselineInput = simulationInput(setup.baseline->scenario);
     return question;
+}
+
+void keepTimesOfRuns(
+    AnswerQuestion& question, const ComparedRun& own, const ComparedRun& baseline) {
+    question.keepsOwnTime = true;
+    question.baselineTime = BaselineTime::OfRun;
+    question.facts.isBaselineReproduced = isRunReproduced(baseline);
+    if (!isRunReproduced(own) || !isRunReproduced(baseline))
+        question.ownInput = question.baselineInput = std::nullopt;
 }
 
 AnswerQuestion questionOfFault(const PhaseResult& own, const std::optional<PhaseResult>& before) {
@@ -280,9 +302,17 @@ SetupAnswer answerOfQuestion(const AnswerQuestion& question, const SimulatedAnsw
         if (simulated.isPending || (simulated.value && !(simulated.isApproximate && shown.value)))
             shown = simulated;
     };
-    take(facts.own, found.own);
-    take(facts.other, found.other);
-    if (const std::optional<RunVerdict>& live = question.facts.verdict; found.verdict) {
+    if (!question.keepsOwnTime)
+        take(facts.own, found.own);
+    constexpr double tolerance = 1e-3;
+    if (question.baselineTime == BaselineTime::Simulated)
+        take(facts.other, found.other);
+    else if (question.baselineTime == BaselineTime::Stored && found.other.value
+        && !found.other.isApproximate)
+        facts.isBaselineReproduced
+            = std::abs(facts.other.value.value_or(0) / *found.other.value - 1) <= tolerance;
+    if (const std::optional<RunVerdict>& live = question.facts.verdict;
+        found.verdict && !(live && question.keepsOwnTime)) {
         facts.verdict = found.verdict;
         if (live && live->kind != RunVerdict::Kind::TooFewSteps) {
             facts.verdict->staleShare = live->staleShare; // these always come from the processes

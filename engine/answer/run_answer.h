@@ -3,8 +3,10 @@
 
 #include "engine/answer/simulated_result.h"
 #include "engine/record/rows.h"
+#include "engine/record/stored_baseline.h"
 #include "engine/trace/phases.h"
 
+#include <cstdint>
 #include <optional>
 
 namespace ringside {
@@ -26,7 +28,7 @@ QString standaloneHeadline(const SetupAnswer&);
 /// That headline and the cause, as sentences.
 QString answerParagraph(const SetupAnswer&);
 
-// The steps of runAnswer(), which the GUI takes one by one while a run grows or is read.
+// The steps of runAnswer(). The GUI calls them itself, because it simulates in the background.
 
 /// What is known of one phase of a run.
 struct PhaseResult {
@@ -37,6 +39,15 @@ struct PhaseResult {
     const RunRow* run = nullptr;
     /// The smaller step that was recorded in its place; see smallerStepText().
     const Scenario* illustration = nullptr;
+    /// It was read from a file, and not started from the setup on screen, so it keeps its time.
+    bool isOpened = false;
+    const StoredBaseline* storedBaseline = nullptr; ///< of that file
+};
+
+enum class BaselineTime : std::uint8_t {
+    Simulated,
+    Stored, ///< by the run file; a simulation only checks it
+    OfRun, ///< of a second run, which has its own ReproductionCheck
 };
 
 struct AnswerQuestion {
@@ -45,6 +56,8 @@ struct AnswerQuestion {
     std::optional<ModelInput> ownInput, baselineInput;
     bool hasPrice = true;
     std::optional<ComparedSetup> setup; ///< if the user can change it; see winHint()
+    bool keepsOwnTime = false; ///< and its verdict
+    BaselineTime baselineTime = BaselineTime::Simulated;
 };
 
 /// What the simulations of a question have found so far.
@@ -55,12 +68,15 @@ struct SimulatedAnswer {
     WinHint hint;
 };
 
-/// For a phase without a fault. A measured time is compared only with a measured one, so without a
-/// `baselineInput` the caller supplies the baseline's time.
+/// For a phase without a fault. It decides which times are kept and what is simulated. Nothing is
+/// simulated beside a measured run, or beside one that the simulator does not reproduce.
 AnswerQuestion questionOfPhase(const PhaseResult&, const ComparedSetup&);
+/// Makes the question one about two runs: both keep their times, and their difference is simulated
+/// only if the simulator reproduces both.
+void keepTimesOfRuns(AnswerQuestion&, const ComparedRun& own, const ComparedRun& baseline);
 /// A phase with a fault is compared with the one before it.
 AnswerQuestion questionOfFault(const PhaseResult&, const std::optional<PhaseResult>& before);
-/// Simulated times replace those of runs, unless they are approximate.
+/// Simulated times replace those that the question does not keep, unless they are approximate.
 SetupAnswer answerOfQuestion(const AnswerQuestion&, const SimulatedAnswer&);
 
 } // namespace ringside

@@ -263,11 +263,12 @@ SetupAnswer outOfMemory(SetupAnswer answer, const QString& subject, const Memory
 
 SetupAnswer bothSides(const AnswerFacts& facts) {
     const Scenario& own = facts.scenario;
-    SetupAnswer answer{{own, facts.name, colourOfSetup(own), facts.own.value, !memoryExcess(own)}};
+    SetupAnswer answer{{own, facts.name, colourOfSetup(own), facts.own.value, !memoryExcess(own),
+        !facts.verdict || facts.verdict->isReproduced}};
     if (const std::optional<Baseline>& baseline = facts.baseline) {
         const Scenario& other = baseline->scenario;
         answer.baseline = AnswerSide{other, baseline->name, colourOfBaseline(own, other),
-            facts.other.value, !memoryExcess(other)};
+            facts.other.value, !memoryExcess(other), facts.isBaselineReproduced};
         answer.isBaselineHeld = baseline->isHeld;
     }
     return answer;
@@ -275,7 +276,12 @@ SetupAnswer bothSides(const AnswerFacts& facts) {
 
 void setCause(
     SetupAnswer& answer, const AnswerFacts& facts, const QString& obstacle, const QString& memory) {
-    const QString difference = answer.factor && !facts.quantity ? facts.difference : QString();
+    const bool isExplained = answer.factor && answer.isReproduced();
+    const QString difference = isExplained && !facts.quantity ? facts.difference : QString();
+    const QString outdated = answer.own.isReproduced && !answer.isReproduced()
+        ? HeadlineText::tr("The current simulation does not reproduce the baseline's recorded "
+                           "time; run the pair again to get the cause of the difference.")
+        : QString();
     // Eager-SGD's saving is a difference of two estimates, which an approximation does not resolve.
     const QString cause = facts.verdict
             && !(facts.own.isApproximate && facts.verdict->kind == RunVerdict::Kind::EagerSaving)
@@ -284,10 +290,11 @@ void setCause(
     const qsizetype end = cause.indexOf(QStringLiteral(". ")),
                     length = end < 0 ? cause.size() : end + 1;
     answer.details = cause.mid(length).trimmed();
-    answer.cause = QStringList{obstacle, cause.left(length), facts.note, memory, answer.details}
-                       .join(u' ')
-                       .simplified();
-    if (answer.factor)
+    answer.cause
+        = QStringList{obstacle, outdated, cause.left(length), facts.note, memory, answer.details}
+              .join(u' ')
+              .simplified();
+    if (isExplained)
         answer.hint = facts.hint;
 }
 

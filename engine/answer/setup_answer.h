@@ -45,6 +45,7 @@ struct AnswerFacts {
     bool isTie = false; ///< a test over several seeds cannot tell the two apart
     QString difference; ///< see differenceText(); it replaces the verdict's largest cost
     WinHint hint;
+    bool isBaselineReproduced = true; ///< see AnswerSide; the verdict tells it of the setup
 };
 
 struct AnswerSide {
@@ -53,6 +54,9 @@ struct AnswerSide {
     SetupColour colour;
     std::optional<double> value;
     bool fits = true; ///< into the GPU's memory
+    /// If not, its time was recorded and today's simulation gives another, so nothing simulated
+    /// may be shown beside it.
+    bool isReproduced = true;
 };
 
 struct PriceLine {
@@ -74,6 +78,8 @@ struct SetupAnswer {
     WinHint hint;
     QString details; ///< the end of the cause, which a brief answer leaves out
 
+    /// Whether simulations of both sides describe their times.
+    bool isReproduced() const { return own.isReproduced && (!baseline || baseline->isReproduced); }
     /// "784 ms per epoch: 2.8× as fast as Ring (2.21 s)"; empty without a result.
     QString headline() const;
     /// The cause, and then when the technique wins.

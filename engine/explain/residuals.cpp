@@ -6,6 +6,7 @@
 #include "engine/record/measured_scenario.h"
 #include "engine/results/phase_analysis.h"
 #include "engine/results/phase_times.h"
+#include "engine/results/reproduction_check.h"
 #include "engine/results/run_metrics.h"
 #include "engine/scenario/cluster/compute_times.h"
 #include "engine/scenario/workload.h"
@@ -23,6 +24,7 @@ constexpr std::int64_t mostMessages = 1'500'000; // some 200 MB in memory
 struct ExplainedRows {
     RunContext context;
     RunResult result; ///< only what runMetrics() needs
+    bool isReproduced = true;
 };
 
 ExplainedRows explainedRowsOf(const std::string& path) {
@@ -31,6 +33,7 @@ ExplainedRows explainedRowsOf(const std::string& path) {
         .result = {.scenario = reader.scenario(), .ended = false}};
     RunResult& result = rows.result;
     PhaseTimes times(reader.scenario());
+    ReproductionCheck reproduction(reader.scenario());
     std::optional<RunRow> run;
     readBatches(reader, [&](const RunBatch& batch) {
         run = batch.run ? batch.run : run;
@@ -38,6 +41,7 @@ ExplainedRows explainedRowsOf(const std::string& path) {
         std::ranges::copy(batch.changes, std::back_inserter(result.changes));
         std::ranges::copy(batch.epochs, std::back_inserter(result.epochs));
         times.add(batch);
+        reproduction.add(batch);
         if (!batch.rounds.empty())
             result.lastRound = batch.rounds.back();
         result.end = batch.end.value_or(result.end);
@@ -59,6 +63,7 @@ ExplainedRows explainedRowsOf(const std::string& path) {
                         ? "Record a run with ringside-cli run instead."
                         : lackOf(reader.scenario(), Capability::Training))));
     rows.context.run = result.run = *run;
+    rows.isReproduced = reproduction.passes();
     return rows;
 }
 
@@ -117,7 +122,7 @@ void fillGap(Residuals& found, const StepTimes& run, const StepTimes& ideal, dou
         found.gap[static_cast<std::size_t>(part)] = seconds;
     };
     found.measuredSeconds = measured.total;
-    if (found.isOneComputer)
+    if (!found.has(GapPart::Compute))
         return set(GapPart::Unexplained, measured.total - found.model.epochSeconds);
     set(GapPart::Compute, measured.compute - twin.compute);
     set(GapPart::Latency, measured.latency - twin.latency);
@@ -198,6 +203,9 @@ void fillNotes(Residuals& found, const Calibration& calibration) {
     if (found.isOneComputer)
         found.notes.push_back("On one computer, computing and communication use the same cores, so "
                               "the difference cannot be split into causes.");
+    if (!found.isReproduced)
+        found.notes.push_back(
+            "The current simulation does not reproduce this run; run it again to get the causes.");
     if (inRoom && found.measuredSeconds > worthSaying * found.model.epochSeconds)
         found.notes.push_back(
             "Each machine's link was measured separately before the run. If the machines share a "
@@ -217,7 +225,7 @@ GapPart Residuals::largestPart() const {
 }
 
 bool Residuals::isFitMeaningful() const {
-    return !isOneComputer
+    return has(GapPart::Compute)
         && (std::abs(deviation()) <= tolerance || largestPart() == GapPart::Compute);
 }
 
@@ -228,6 +236,7 @@ Residuals residualsOf(const std::string& runPath, const Calibration& given) {
     const Calibration calibration = calibrationOf(runPath, given);
     found.scenario = RunReader(runPath).scenario();
     found.kind = run.kind;
+    found.isReproduced = rows.isReproduced;
     if (run.disturbance != Disturbance::None)
         throw Error(phrase(
             "This run was disturbed, so its time says nothing about the model. Measure again."));

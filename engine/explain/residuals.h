@@ -58,6 +58,7 @@ struct Residuals {
     /// Without emulation on one computer, the model's links only stand for processor time. The
     /// whole gap is then unexplained.
     bool isOneComputer = false;
+    bool isReproduced = true; ///< see ReproductionCheck; if not, the whole gap is unexplained too
     std::vector<std::string> notes;
     RunKind kind = RunKind::Emulated;
 
@@ -65,7 +66,9 @@ struct Residuals {
     double batchSeconds() const { return constants.computeSeconds / constants.accumulationSteps; }
 
     double part(GapPart which) const { return gap[static_cast<std::size_t>(which)]; }
-    bool has(GapPart which) const { return !isOneComputer || which == GapPart::Unexplained; }
+    bool has(GapPart which) const {
+        return (!isOneComputer && isReproduced) || which == GapPart::Unexplained;
+    }
     GapPart largestPart() const;
     /// False if a large gap has another source, which a fitted compute time would only hide.
     bool isFitMeaningful() const;

@@ -141,11 +141,12 @@ double phaseStepSeconds(const Scenario& scenario, const PhaseTotals& totals, con
 }
 
 PhaseAnalysis::PhaseAnalysis(const Phase& phase, const PhaseTotals& totals,
-    const RunContext& context, Counterfactuals* counterfactuals)
+    const RunContext& context, Counterfactuals* counterfactuals, bool isReproduced)
     : m_phase(phase)
     , m_totals(totals)
     , m_context(context)
-    , m_counterfactuals(canBeSimulated(phase) ? counterfactuals : nullptr)
+    , m_counterfactuals(canBeSimulated(phase) && isReproduced ? counterfactuals : nullptr)
+    , m_isReproduced(isReproduced)
     , m_computeSeconds(computeSecondsPerGradient(totals))
     , m_batchSeconds(workerLoads(phase.scenario))
     , m_scenario(phase.scenario) {
@@ -487,12 +488,13 @@ RunVerdict PhaseAnalysis::verdict() const {
     verdict.workers = m_scenario.cluster.workers;
     verdict.servers = serverCount(m_scenario);
     verdict.unit = verdictUnit(m_scenario, m_context.run);
+    verdict.isReproduced = m_isReproduced;
     if (m_phase.isDisrupted()) {
         verdict.kind = RunVerdict::Kind::Disrupted;
         verdict.disruption = m_phase.disruptions.back();
         return verdict;
     }
-    if (stepSeconds() <= 0 || (canBeSimulated(m_phase) && !m_counterfactuals))
+    if (stepSeconds() <= 0 || (canBeSimulated(m_phase) && m_isReproduced && !m_counterfactuals))
         return verdict;
     double compute = 0, all = 0;
     for (const NodeAccount& account : std::span(m_totals.accounts).first(m_computeSeconds.size())) {

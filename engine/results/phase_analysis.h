@@ -29,8 +29,8 @@ double phaseStepSeconds(const Scenario&, const PhaseTotals&, const RunRow&);
 class PhaseAnalysis {
 public:
     /// Keeps references to all arguments. Without `counterfactuals`, nothing is simulated.
-    PhaseAnalysis(
-        const Phase&, const PhaseTotals&, const RunContext&, Counterfactuals* counterfactuals);
+    PhaseAnalysis(const Phase&, const PhaseTotals&, const RunContext&,
+        Counterfactuals* counterfactuals, bool isReproduced = true);
 
     /// `tracing`: how the phase's own waits were traced.
     AttributedWaits waits(PhaseTracker::Tracing tracing) const;
@@ -64,6 +64,7 @@ private:
     const PhaseTotals& m_totals;
     const RunContext& m_context;
     Counterfactuals* m_counterfactuals;
+    bool m_isReproduced;
     std::vector<double> m_computeSeconds; ///< by worker, per gradient
     std::vector<double> m_batchSeconds; ///< the same for one batch of the whole model
     Scenario m_scenario; ///< of the phase, with measured compute times stated

@@ -35,7 +35,9 @@ RunAnalysis::RunAnalysis(
     : m_tracing(tracingFor(scenario, depth))
     , m_tracker(scenario, m_tracing)
     , m_context(std::move(context))
-    , m_counterfactuals(std::move(keepGoing)) { }
+    , m_reproduction(scenario)
+    , m_keepGoing(std::move(keepGoing))
+    , m_counterfactuals(m_keepGoing) { }
 
 /// Before its first epoch ends, a model may simply not have learned yet.
 void RunAnalysis::add(std::span<const EvaluationRow> evaluations) {
@@ -49,6 +51,7 @@ void RunAnalysis::add(std::span<const EvaluationRow> evaluations) {
 
 void RunAnalysis::add(const RunBatch& batch) {
     add(batch.evaluations);
+    m_reproduction.add(batch);
     if (batch.run)
         m_context.run = *batch.run;
     std::ranges::copy(batch.machines, std::back_inserter(m_context.machines));
@@ -77,7 +80,8 @@ void RunAnalysis::add(const RunBatch& batch) {
 PhaseAnalysis RunAnalysis::analysis(std::size_t phase, const PhaseTotals& totals) const {
     const bool simulates
         = phase + 1 == phases().size() || totals.meanGradients() >= fewestSimulatedSteps;
-    return {phases()[phase], totals, m_context, simulates ? &m_counterfactuals : nullptr};
+    return {phases()[phase], totals, m_context, simulates ? &m_counterfactuals : nullptr,
+        isReproduced()};
 }
 
 std::optional<MeasuredPhase> RunAnalysis::measuredPhase(

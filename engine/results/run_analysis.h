@@ -3,6 +3,7 @@
 
 #include "engine/record/record.h"
 #include "engine/results/measured_phase.h"
+#include "engine/results/reproduction_check.h"
 
 namespace ringside {
 
@@ -22,7 +23,9 @@ public:
 
     const PhaseList& phases() const { return m_tracker.phases(); }
     PhaseTotals totals(std::size_t phase) const { return m_tracker.totals(phase); }
-    /// These may simulate, so they must not run on the GUI thread.
+    /// These may simulate, so they must not run on the GUI thread. A recorded run that the
+    /// simulator does not reproduce gets no cause that needs a simulation.
+    bool isReproduced() const { return m_reproduction.passes(m_keepGoing); }
     AttributedWaits waits(std::size_t phase) const;
     AttributedWaits waitsOfRun() const;
     RunVerdict verdict(std::size_t phase) const;
@@ -40,6 +43,8 @@ private:
     std::vector<NodeAccount> m_accounts;
     std::optional<EndRow> m_end;
     std::optional<double> m_guessingAccuracy;
+    ReproductionCheck m_reproduction;
+    std::function<bool()> m_keepGoing;
     mutable Counterfactuals m_counterfactuals;
 };
 

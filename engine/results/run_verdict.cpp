@@ -92,6 +92,7 @@ enum class VerdictPhrase : std::uint8_t {
     LateWorkersOverlap,
     UnevenSplitAdds,
     BusiestStage,
+    NotReproduced,
     Count
 };
 
@@ -108,7 +109,7 @@ constexpr std::array<const char*, static_cast<std::size_t>(VerdictPhrase::Count)
     "No cost can be given without %1.",
     "No cost can be given while the link between %1 and %2 is cut.",
     "No cost can be given after a message from %1 to %2 was lost.",
-    "No cost can be given, because this old run file does not record the new setting.",
+    "No cost can be given, because this run file does not record the new setting.",
     "%1 processes share %2 cores, so waiting includes waiting for a core.",
     "%1 processes share one core, so waiting includes waiting for that core.",
     "A batch takes %1× as long as in the calibration, so the cores may be busy.",
@@ -176,6 +177,7 @@ constexpr std::array<const char*, static_cast<std::size_t>(VerdictPhrase::Count)
     "Unequal compute times help here: late workers compute during the allreduce.",
     "The uneven split adds %1.",
     "The slowest stage (%1) computes %2× as long as the median.",
+    "The current simulation does not reproduce this run; run it again to get the causes.",
 };
 
 /// Differences below this fraction of the time are within the error of the extrapolation.
@@ -205,11 +207,11 @@ public:
         all.erase(0, all.find_first_not_of(' '));
         if (m_verdict.guessingAccuracy)
             all = phrase(LearnedNothing, {share(*m_verdict.guessingAccuracy)}) + ' ' + all;
-        if (!m_verdict.since)
-            return all;
-        return *m_verdict.since > Time{}
-            ? phrase(AfterChange, {seconds(m_verdict.since->seconds()), all})
-            : phrase(BeforeChange, {all});
+        if (m_verdict.since)
+            all = *m_verdict.since > Time{}
+                ? phrase(AfterChange, {seconds(m_verdict.since->seconds()), all})
+                : phrase(BeforeChange, {all});
+        return m_verdict.isReproduced ? all : phrase(NotReproduced) + ' ' + all;
     }
 
 private:
@@ -555,6 +557,8 @@ nlohmann::ordered_json verdictToJson(const RunVerdict& verdict) {
     if (verdict.linkCause != RunVerdict::LinkCause::None)
         json["limit"] = std::array{
             "", "latency", "jitter", "loss"}[static_cast<std::size_t>(verdict.linkCause)];
+    if (!verdict.isReproduced)
+        json["reproduced"] = false;
     if (verdict.unexplainedSeconds)
         json["unexplained_s"] = *verdict.unexplainedSeconds;
     if (verdict.modelSeconds)

@@ -120,6 +120,7 @@ struct RunVerdict {
     bool gainsFromLateWorkers = false;
     /// The reader already has a cause, so the text names no cost. It may then be empty.
     bool omitsMainCost = false;
+    bool isReproduced = true; ///< see ReproductionCheck
 };
 /// Every eager run ends with a few gradients pending. They are worth a mention from this share on.
 inline constexpr double notableUnappliedShare = 0.02;

@@ -1,11 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // A run of the GUI keeps its baseline, and opening its file is one step of Undo.
 #include "engine/record/stored_baseline.h"
+#include "engine/scenario/cluster/random_timing.h"
 #include "engine/scenario/schema/scenario_json.h"
 #include "tests/support/paths.h"
 #include "tests/support/tier.h"
 #include "tests/support/waiting.h"
 #include "tests/system/command_line.h"
+#include "views/charts/step_bars_model.h"
 #include "views/compare/compare_page.h"
 #include "views/setup/setup_bar.h"
 #include "views/window/compare_tab.h"
@@ -15,6 +17,7 @@
 #include <QComboBox>
 #include <QFile>
 #include <QJsonObject>
+#include <QProcess>
 #include <QSignalSpy>
 #include <QTemporaryDir>
 #include <QTest>
@@ -116,6 +119,14 @@ class KeptBaseline : public QObject {
                 .split(' '));
         return m_cli->path(name);
     }
+    static void editFile(const QString& file, const QString& sql) {
+        QCOMPARE(
+            QProcess::execute("python3",
+                {"-c",
+                    "import sqlite3, sys; sqlite3.connect(sys.argv[1]).executescript(sys.argv[2])",
+                    file, sql}),
+            0);
+    }
     static QByteArray contentOf(const QString& path) {
         QFile file(path);
         return file.open(QIODevice::ReadOnly) ? file.readAll() : QByteArray();
@@ -130,7 +141,8 @@ class KeptBaseline : public QObject {
         QVERIFY(haveSameSettings(found.baseline->scenario, shown.baseline->scenario));
         QVERIFY2(found.headline().endsWith(shown.headline()), qPrintable(found.headline()));
     }
-    /// In `inspect`, and in a window that knows nothing but the file.
+    /// In `inspect`, and in a window that knows nothing but the file. Both have the recorded time
+    /// where the headline of an emulated run had the simulated one.
     void verifyFile(const QString& file, const SetupAnswer& shown) {
         const auto stored = [&] {
             const std::optional<StoredBaseline> row = readBaseline(file.toStdString());
@@ -140,10 +152,19 @@ class KeptBaseline : public QObject {
         const QTemporaryDir profile(m_cli->path("reader"));
         const auto reader = makeWindow(QFileInfo(profile.path()).fileName());
         open(reader->bench(), file);
-        verifySamePair(reader->bench().results.answer(), shown);
+        const SetupAnswer& opened = reader->bench().results.answer();
+        QVERIFY2(opened.isReproduced(), qPrintable(opened.cause));
+        QCOMPARE(opened.factor.has_value(), shown.factor.has_value());
+        const AnswerSide other = opened.baseline.value_or(AnswerSide()),
+                         shownOther = shown.baseline.value_or(AnswerSide());
+        QCOMPARE(other.name, shownOther.name);
+        QCOMPARE(other.value, shownOther.value);
+        QVERIFY(haveSameSettings(other.scenario, shownOther.scenario));
+        if (!hasRandomTiming(shown.own.scenario))
+            QCOMPARE(opened.headline(), shown.headline());
         const QJsonObject printed
             = m_cli->call({"inspect", file, "--json"}).json()["answer"].toObject();
-        QCOMPARE(printed["factor"].toDouble(), shown.factor.value_or(0));
+        QCOMPARE(printed["factor"].toDouble(), opened.factor.value_or(0));
         QCOMPARE(printed["baseline"].toString().remove("(s)"), stored().remove("(s)"));
     }
     void verifyCompare(const SetupAnswer& shown) {
@@ -238,6 +259,41 @@ private slots:
         waitForAnswer(bench());
         restart("user");
         QVERIFY(contentOf(file) == content);
+    }
+
+    /// Another latency in the stored scenarios imitates a correction of the simulator.
+    void aRunThatIsNotReproducedKeepsItsTimesUntilItIsRepeated() {
+        const QString file = simulated("ps.ringside", "--architecture ps");
+        const auto slower = [](const QString& column) {
+            return QString("%1 = json_set(%1, '$.cluster.latency_s', 0.005)").arg(column);
+        };
+        editFile(file,
+            QString("UPDATE scenario SET %1; UPDATE baseline SET %2, %3, choices = ''")
+                .arg(slower("json"), slower("setup"), slower("scenario")));
+        const StepBarsModel bars(bench().results);
+        open(bench(), file);
+        const QString recorded = "2.66 s per epoch: 2.0× as long as Ring (1.35 s)";
+        QTRY_COMPARE(headline(), recorded);
+        const SetupAnswer& answer = bench().results.answer();
+        QVERIFY(answer.cause.startsWith("The current simulation does not reproduce this run"));
+        QVERIFY(!bars.isPreferred());
+        QCOMPARE(bench().results.tried().displayed()->shownSeconds(), answer.own.value);
+        session().setPace(Session::fullSpeed);
+        session().start();
+        QTRY_VERIFY_WITH_TIMEOUT(session().recordPath() != file, patienceMs);
+        waitForAnswer(bench());
+        QVERIFY(answer.isReproduced() && answer.factor && headline() != recorded);
+        QVERIFY(bars.isPreferred());
+    }
+
+    void aBaselineThatIsNotReproducedKeepsItsStoredTime() {
+        const QString file = simulated("ps.ringside", "--architecture ps");
+        editFile(file, "UPDATE baseline SET time_s = 1");
+        const StepBarsModel bars(bench().results);
+        open(bench(), file);
+        QTRY_COMPARE(headline(), "2.66 s per epoch: 2.7× as long as Ring (1 s)");
+        QTRY_VERIFY(bench().results.answer().cause.contains("the baseline's recorded time"));
+        QVERIFY(!bars.isPreferred());
     }
 
     void eachOpenedFileIsOneStepOfUndo() {

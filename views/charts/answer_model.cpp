@@ -103,9 +103,11 @@ void AnswerModel::compose() {
         return side.input && !side.result.value ? SetupResult{.isPending = m_job.busy()}
                                                 : side.result;
     };
-    Question question{m_question->facts};
-    if (!m_verdict && m_sides[0].input && m_job.busy()) // the simulation's is about to replace it
-        question.facts.verdict.reset();
+    Question question{.facts = m_question->facts,
+        .keepsOwnTime = m_question->keepsOwnTime,
+        .baselineTime = m_question->baselineTime};
+    if (!m_verdict && m_sides[0].input && m_job.busy() && !question.keepsOwnTime)
+        question.facts.verdict.reset(); // the simulation's is about to replace it
     m_answer = answerOfQuestion(
         question, {resultOf(m_sides[0]), resultOf(m_sides[1]), m_verdict, m_difference, m_hint});
     if (m_answer.own.value || !m_answer.own.fits)

@@ -111,6 +111,8 @@ std::optional<double> settledSeconds(const std::optional<Forecast>& known) {
 ProgressLines linesOfResults(
     const RunResults& results, const RunStore& store, const EpochProgress& progress) {
     const ComparedSetup& setup = *results.tried().shownSetup();
+    if (!results.answer().own.isReproduced)
+        return {};
     ProgressLines lines{results.answer().own.value};
     if (!isHeadlineModelled(store, progress, setup.scenario)) {
         const std::optional<ModelInput> input = store.run()
@@ -120,7 +122,7 @@ ProgressLines linesOfResults(
             : std::nullopt;
         lines.own = settledSeconds(input ? forecast(*input) : results.prediction());
     }
-    if (!lines.own || !setup.baseline)
+    if (!lines.own || !setup.baseline || !results.answer().isReproduced())
         return lines;
     if (const auto input = baselineLineInput(progress, setup.scenario, setup.baseline->scenario)) {
         const std::optional<AnswerSide>& side = results.answer().baseline;

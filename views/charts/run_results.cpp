@@ -95,7 +95,7 @@ std::optional<Forecast> RunResults::prediction() const {
     std::optional<Forecast> known = forecast(
         modelled(scenario, m_measurements), scenario.architecture.kind, scenario.cluster.workers);
     if (const double value = answer().own.value.value_or(0);
-        known && value > 0 && simulationInput(scenario))
+        known && value > 0 && answer().own.isReproduced && simulationInput(scenario))
         known->epochSeconds = supports(scenario, Capability::GpuCosts)
             ? known->epochSeconds * comparedValue(scenario, known->stepSeconds) / value
             : value;
@@ -113,7 +113,7 @@ bool RunResults::showsEmulatedResult() const {
         return saved->kind == RunKind::Emulated && !saved->phase.isDisrupted()
             && supports(saved->phase.scenario, Capability::BuiltInMessages);
     return showsRun() && store.run() && store.run()->kind == RunKind::Emulated
-        && supports(store.scenario(), Capability::BuiltInMessages)
+        && answer().own.isReproduced && supports(store.scenario(), Capability::BuiltInMessages)
         && !store.phases()[store.phaseOf(step())].isDisrupted();
 }
 
@@ -173,8 +173,12 @@ void RunResults::onSetupChanged() {
 }
 
 void RunResults::updateTried() {
-    if (const RunTotalsPointer& totals = m_run.totals())
-        m_tried.update(m_session.recordPath(), m_session.store(), *totals, m_measurements);
+    if (const RunTotalsPointer& totals = m_run.totals()) {
+        if (m_tried.illustrated() && !totals->phases.back().verdict.isReproduced)
+            m_tried.endRun(); // it stands only for itself
+        m_tried.update(m_session.recordPath(), m_session.store(), *totals, m_measurements,
+            m_session.showsOpenedRun());
+    }
     refresh(OnTotals | OnEpochTime);
 }
 
@@ -213,7 +217,7 @@ void RunResults::storeBaseline() {
     if (const std::optional<Baseline>& baseline = setup->baseline) {
         const bool isMeasured = store.run()->kind == RunKind::Measured;
         if (isMeasured || !simulationInput(baseline->scenario))
-            seconds = recordedSeconds(baseline->scenario, isMeasured);
+            seconds = m_tried.secondsOf(baseline->scenario, isMeasured, m_measurements);
         for (const auto& [scenario, simulated] : m_answers.simulatedTimes())
             if (!isMeasured && haveSameSettings(scenario, baseline->scenario))
                 seconds = simulated;
@@ -227,18 +231,13 @@ void RunResults::storeBaseline() {
     });
 }
 
-std::optional<double> RunResults::recordedSeconds(const Scenario& baseline, bool isMeasured) const {
-    const std::optional<StoredBaseline>& stored = m_session.storedBaseline();
-    if (stored && stored->seconds && showsRun() && haveSameSettings(stored->scenario, baseline))
-        return stored->seconds;
-    return m_tried.secondsOf(baseline, isMeasured, m_measurements);
-}
-
 std::optional<AnswerModel::Question> RunResults::question() const {
     const RunStore& store = m_session.store();
     const TriedRow* row = m_tried.displayed();
     if (!row && (store.empty() || !showsRun()))
         return AnswerModel::questionOf(m_tried.latestSetup());
+    if (m_session.showsOpenedRun() && !totals())
+        return std::nullopt; // its own time is not known yet
     const std::size_t index = store.phaseOf(m_step);
     PhaseResult own{row ? row->phase : store.phases()[index], row ? row->seconds : std::nullopt};
     if (own.phase.isDisrupted()) {
@@ -255,12 +254,18 @@ std::optional<AnswerModel::Question> RunResults::question() const {
         own.phase.scenario = *illustrated;
         own.illustration = &store.scenario();
     }
-    if (row && !store.empty() && totals() && index < totals()->phases.size())
+    own.isOpened = m_session.showsOpenedRun();
+    if (const std::optional<StoredBaseline>& stored = m_session.storedBaseline();
+        stored && own.isOpened)
+        own.storedBaseline = &*stored;
+    if ((row || own.isOpened) && !store.empty() && totals() && index < totals()->phases.size())
         own.verdict = totals()->phases[index].verdict;
     const ComparedSetup& setup = *m_tried.shownSetup();
     AnswerModel::Question asked = questionOfPhase(own, setup);
-    if (setup.baseline && !asked.baselineInput)
-        asked.facts.other = {recordedSeconds(setup.baseline->scenario, own.isMeasured)};
+    if (setup.baseline && !asked.baselineInput && !asked.facts.other.value
+        && (!own.verdict || own.verdict->isReproduced))
+        asked.facts.other
+            = {m_tried.secondsOf(setup.baseline->scenario, own.isMeasured, m_measurements)};
     if (offersBaselines())
         asked.setup = setup;
     return asked;

@@ -86,8 +86,6 @@ private:
     /// Finds the displayed row and its answer, and tells of them.
     void refresh(int triggers);
     void publish(int triggers);
-    /// For a baseline that is not simulated: from the opened file, or else from an earlier run.
-    std::optional<double> recordedSeconds(const Scenario& baseline, bool isMeasured) const;
     /// The file of a run that has ended here follows the headline of its last phase.
     void storeBaseline();
 

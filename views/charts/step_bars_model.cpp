@@ -22,7 +22,7 @@ std::optional<StepBarsModel::Sides> StepBarsModel::sidesOfHeadline() const {
     const SetupAnswer& answer = m_results.answer();
     const bool mayGetFactor = m_results.isAnswerPending() && answer.own.fits && answer.baseline
         && answer.baseline->fits;
-    if (!answer.factor && !mayGetFactor)
+    if ((!answer.factor && !mayGetFactor) || !answer.isReproduced())
         return std::nullopt;
     const std::optional<AnswerModel::Question> question = m_results.question();
     if (!question || !question->ownInput || !question->baselineInput

@@ -144,7 +144,7 @@ TriedRow TriedLog::rowOf(const Phase& phase, std::size_t index, RunKind kind) co
 }
 
 void TriedLog::update(const QString& file, const RunStore& store, const RunTotals& totals,
-    const Measurements& measurements) {
+    const Measurements& measurements, bool isOpened) {
     const std::optional<RunRow>& run = store.run();
     if (!run)
         return;
@@ -155,6 +155,7 @@ void TriedLog::update(const QString& file, const RunStore& store, const RunTotal
     for (std::size_t index = m_firstPhase; index < count; ++index) {
         const Phase phase = describedPhase(store, index);
         TriedRow row = rowOf(phase, index, run->kind);
+        row.isOpened = isOpened;
         if (m_illustrated)
             row.seconds = row.simulatedSeconds = m_illustratedSeconds;
         else

@@ -40,11 +40,12 @@ struct TriedRow {
     double skippedShare = 0;
     /// Of the headline. An emulated row shows it, so that its name has one time.
     std::optional<double> simulatedSeconds;
+    bool isOpened = false; ///< from a run file, whose time no simulation replaces
     bool isDisplayed = false;
     std::shared_ptr<const ComparedSetup> setup; ///< the choice that started it
 
     std::optional<double> shownSeconds() const {
-        return seconds && simulatedSeconds ? simulatedSeconds : seconds;
+        return seconds && simulatedSeconds && !isOpened ? simulatedSeconds : seconds;
     }
 };
 
@@ -62,7 +63,8 @@ public:
         const RunStore&, std::size_t phase, const Measurements&);
     /// Takes over the current state of the run in `file`. A phase that has ended without a result
     /// gets no row, unless a fault is the reason.
-    void update(const QString& file, const RunStore&, const RunTotals&, const Measurements&);
+    void update(const QString& file, const RunStore&, const RunTotals&, const Measurements&,
+        bool isOpened = false);
     /// Marks the row of this phase of the run, which need not have one yet.
     void display(const RunStore&, std::optional<std::size_t> phase, const Measurements&);
     /// Before the first run: marks the latest row that has the setup bar's choices.

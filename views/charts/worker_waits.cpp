@@ -26,7 +26,8 @@ void WorkerWaits::refresh() {
     }
     const std::size_t phase = store.phaseOf(m_results.step());
     const std::optional<Baseline>& baseline = m_results.tried().shownSetup()->baseline;
-    simulateBaseline(baseline && !m_results.tried().illustrated()
+    simulateBaseline(
+        baseline && !m_results.tried().illustrated() && m_results.answer().isReproduced()
             ? waitsBaselineInput(store.phases()[phase], baseline->scenario)
             : std::nullopt);
     m_values = ofPhase(

@@ -240,8 +240,13 @@ AnswerModel::Question variantQuestion(const Comparison& comparison, std::size_t 
     if (own.run)
         facts.verdict = own.run->phase() ? own.run->phase()->verdict : own.run->result.verdict;
     // The price would take cores from the runs.
-    return {facts, inputOfVariant(own), inputOfVariant(first),
+    AnswerModel::Question question{facts, inputOfVariant(own), inputOfVariant(first),
         !needsLabel && !comparison.running() && comparison.hasAllResults()};
+    const std::vector<Variant>& variants = comparison.settings().variants;
+    if (own.run && first.run
+        && !(variants.front().runFile.empty() && variants[index].runFile.empty()))
+        keepTimesOfRuns(question, *own.run, *first.run);
+    return question;
 }
 
 QString comparisonSummary(const Comparison& comparison, const RunSet& results, double target) {

@@ -295,7 +295,7 @@ void LayoutsPage::showCurrent() {
         answer.lead = tr("Simulating …");
     m_headline->setAnswer(answer, true);
     m_headline->setHidden(answer.lead.isEmpty());
-    if (layout && answer.own.value && layout->droppedSettings.empty()
+    if (layout && answer.own.value && answer.own.isReproduced && layout->droppedSettings.empty()
         && simulationInput(answer.own.scenario))
         takeResult(m_ranking.report.rows[m_current], *answer.own.value);
     m_answer->setText(m_rows.rows.empty()

@@ -72,6 +72,8 @@ public:
     const std::optional<Scenario>& unreduced() const { return m_unreduced; }
     /// What the file of the run on screen had when it was opened.
     const std::optional<StoredBaseline>& storedBaseline() const { return m_storedBaseline; }
+    /// Whether the run on screen is an opened file, and was not started here.
+    bool showsOpenedRun() const { return !m_store.empty() && !m_startedHere; }
     /// Whether the run on screen was started here and has a complete file. Others are never
     /// written.
     bool canStoreBaseline() const;

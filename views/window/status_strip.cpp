@@ -104,11 +104,13 @@ void StatusStrip::setUpButtons() {
     });
 }
 
-/// Of the phase on screen. A disrupted phase and a user's code have none.
+/// Of the phase on screen. A disrupted phase, a user's code and a run that the simulator does not
+/// reproduce have none.
 bool StatusStrip::hasCalculation(bool isRunShown) const {
     const RunStore& store = m_session.store();
     const std::optional<RunRow>& run = store.run();
     return isRunShown && run && run->kind != RunKind::Measured && !m_session.failed()
+        && m_results.answer().own.isReproduced
         && !store.phases()[store.phaseOf(m_results.step())].isDisrupted()
         && supports(store.scenario(), Capability::BuiltInMessages);
 }

@@ -50,11 +50,14 @@ std::optional<ModelInput> baselineLineInput(
 ProgressLines linesOfAnswer(
     const RunStore& store, const EpochProgress& progress, const SetupAnswer& answer) {
     const Scenario& setup = answer.own.scenario;
+    if (!answer.own.isReproduced)
+        return {};
     if (!isHeadlineModelled(store, progress, setup))
         return {modelSecondsOfRun(store, progress)};
     if (!answer.own.value)
         return {};
-    if (answer.baseline && baselineLineInput(progress, setup, answer.baseline->scenario))
+    if (answer.baseline && answer.isReproduced()
+        && baselineLineInput(progress, setup, answer.baseline->scenario))
         return {answer.own.value, answer.baseline->value, answer.baseline->scenario};
     return {answer.own.value};
 }

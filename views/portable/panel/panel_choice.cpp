@@ -29,7 +29,7 @@ bool prefersBars(const Scenario& baseline, const Scenario& setup) {
 std::optional<StepBars> barsOfAnswer(const SetupAnswer& answer, const RunStore& store,
     const Phase& phase, const std::function<bool()>& keepGoing) {
     const std::optional<RunRow>& run = store.run();
-    if (!answer.factor || !answer.baseline || phase.isDisrupted()
+    if (!answer.factor || !answer.baseline || !answer.isReproduced() || phase.isDisrupted()
         || (run && run->kind == RunKind::Measured)
         || !prefersBars(answer.baseline->scenario, answer.own.scenario))
         return std::nullopt;
@@ -45,8 +45,8 @@ std::optional<StepBars> barsOfAnswer(const SetupAnswer& answer, const RunStore& 
 
 std::vector<double> baselineWaitsOfAnswer(
     const SetupAnswer& answer, const Phase& phase, const std::function<bool()>& keepGoing) {
-    const std::optional<ModelInput> input
-        = answer.baseline && smallerStepText(answer.own.scenario, phase.scenario).isEmpty()
+    const std::optional<ModelInput> input = answer.baseline && answer.isReproduced()
+            && smallerStepText(answer.own.scenario, phase.scenario).isEmpty()
         ? waitsBaselineInput(phase, answer.baseline->scenario)
         : std::nullopt;
     return input ? waitsPerSample(*input, keepGoing) : std::vector<double>();
