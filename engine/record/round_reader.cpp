@@ -3,6 +3,7 @@
 
 #include "engine/record/row_reader.h"
 #include "engine/record/run_file.h"
+#include "engine/scenario/architectures.h"
 
 #include <sqlite3.h>
 
@@ -47,6 +48,7 @@ struct RoundReader::Impl {
     RunBatch roundsUpTo(std::int64_t seq, std::int64_t& previousSeq);
     void readWidely(
         std::int64_t from, std::int64_t seq, std::int64_t newest, Stretch, RunBatch& rows);
+    void addAdjacentMessages(Step step, std::int64_t seq, RunBatch& batch);
 
     std::string path;
     RunFile file;
@@ -138,6 +140,22 @@ void RoundReader::Impl::readWidely(
     }
 }
 
+/// One message of the latest earlier step that has any, and one of the first later step.
+void RoundReader::Impl::addAdjacentMessages(Step step, std::int64_t seq, RunBatch& batch) {
+    std::int64_t from = seq;
+    for (const char* sql :
+        {"SELECT seq FROM message WHERE seq < ?1 AND step < ?2 ORDER BY seq DESC LIMIT 1",
+            "SELECT seq FROM message WHERE seq > ?1 AND step > ?2 ORDER BY seq LIMIT 1"}) {
+        Statement query(file.database(), sql);
+        query.bindAll(from, step);
+        from = query.next() ? sqlite3_column_int64(query.handle(), 0) : 0;
+        RunBatch found;
+        if (from > 0)
+            rows->read(from - 1, from, found);
+        batch.messages.insert(batch.messages.end(), found.messages.begin(), found.messages.end());
+    }
+}
+
 RunBatch RoundReader::Impl::around(Step step, bool overlapping) {
     const std::int64_t newest = rows->newest();
     const std::int64_t seq = find(step, newest);
@@ -151,6 +169,8 @@ RunBatch RoundReader::Impl::around(Step step, bool overlapping) {
     if (overlapping && batch.rounds.size() > 1)
         stretch.begin = batch.rounds.front().end;
     readWidely(previousSeq, seq, newest, stretch, batch);
+    if (hasLocalSteps(scenario.architecture.kind))
+        addAdjacentMessages(step, seq, batch);
     return batch;
 }
 

@@ -22,6 +22,7 @@ public:
     /// order, so the stretch of seq is widened until every node has a state before the round (or
     /// the file begins) and one after it (or the file ends). `rounds` is empty when the file has no
     /// such round. `overlapping`: rounds overlap, this one counts from the end of the one before.
+    /// With local SGD, it also has a message of the previous average and of the next one.
     /// Throws FileError when the file is damaged.
     RunBatch around(Step step, bool overlapping);
 

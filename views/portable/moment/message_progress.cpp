@@ -116,12 +116,20 @@ StepTrack stepsAhead(const NodeFrame& node, const RoundSlice& slice, Time t) {
         std::clamp<std::int64_t>(step - first + (node.state != NodeState::Compute), 0, cells)};
 }
 
+StepTrack periodOfStep(Step step, const RoundSlice& slice, const SliceIndex& index) {
+    const std::vector<Step>& averaged = slice.averagedSteps;
+    const auto next = std::ranges::lower_bound(averaged, step);
+    // Where the messages are not known, as ahead of a live run, periods have their full length.
+    const Step done = (step - (next == averaged.begin() ? 0 : next[-1] + 1)) % index.period;
+    const Step end = next == averaged.end() ? std::max(index.horizon, step + 1) : *next + 1;
+    return {step, std::min<Step>(index.period, end - (step - done)), done};
+}
+
 StepTrack stepsInPeriod(
-    const NodeFrame& node, const RoundSlice& slice, int period, Step horizon, Time t) {
-    const Step step = ownStep(node, slice, t);
-    const Step within = step % horizon, done = within % period;
-    return {step, std::min<Step>(period, horizon - (within - done)),
-        done + (node.state != NodeState::Compute)};
+    const NodeFrame& node, const RoundSlice& slice, const SliceIndex& index, Time t) {
+    StepTrack track = periodOfStep(ownStep(node, slice, t), slice, index);
+    track.done += node.state != NodeState::Compute;
+    return track;
 }
 
 QString nodeNames(const std::set<Rank>& ranks, int workers) {

@@ -28,7 +28,9 @@ bool hasGradient(Rank, const SliceIndex&, Time);
 /// A worker's steps beside those of the slowest and the fastest worker in the slice.
 StepTrack stepsAhead(const NodeFrame&, const RoundSlice&, Time);
 /// A worker's local steps since the last average.
-StepTrack stepsInPeriod(const NodeFrame&, const RoundSlice&, int period, Step horizon, Time);
+StepTrack stepsInPeriod(const NodeFrame&, const RoundSlice&, const SliceIndex&, Time);
+/// The same at the beginning of a step. A period lasts from one recorded average to the next.
+StepTrack periodOfStep(Step, const RoundSlice&, const SliceIndex&);
 
 /// "W1, W2", or "5 workers".
 QString nodeNames(const std::set<Rank>&, int workers);

@@ -136,13 +136,13 @@ public:
 };
 
 QString localPhase(StageFrame& frame, const RoundSlice& slice, const SliceIndex& index) {
-    const Step within = slice.round.step % index.horizon, done = within % index.period;
-    const Step steps = std::min<Step>(index.period, index.horizon - (within - done));
+    const StepTrack period = periodOfStep(slice.round.step, slice, index);
     const bool areInStep = std::ranges::all_of(frame.nodes,
         [&](const NodeFrame& node) { return !node.track || node.track->step == slice.round.step; });
-    frame.centre = {areInStep ? StageText::tr("Local step %1 of %2").arg(done + 1).arg(steps)
-                              : StageText::tr("Local steps"),
-        StageText::tr("then one average")};
+    frame.centre
+        = {areInStep ? StageText::tr("Local step %1 of %2").arg(period.done + 1).arg(period.cells)
+                     : StageText::tr("Local steps"),
+            StageText::tr("then one average")};
     if (countMessages(slice, MessageKind::Average, frame.at).total == 0)
         return std::ranges::count(frame.nodes, NodeState::Send, &NodeFrame::state) > 0
             ? StageText::tr("faster workers have reached the next average")
@@ -164,7 +164,7 @@ public:
         RingPresenter::fillCard(node, slice, index, t);
         if (slice.messages.empty() || t < slice.round.lastArrival
             || node.state == NodeState::Compute)
-            node.track = stepsInPeriod(node, slice, index.period, index.horizon, t);
+            node.track = stepsInPeriod(node, slice, index, t);
     }
     QString phase(
         StageFrame& frame, const RoundSlice& slice, const SliceIndex& index) const override {

@@ -78,6 +78,16 @@ const CallEvent* callAt(const RoundSlice& slice, Rank worker, Time t) {
     return next != slice.calls.begin() && next[-1].node == worker ? &next[-1] : nullptr;
 }
 
+void addAveragedSteps(
+    std::vector<Step>& steps, ArchitectureKind kind, const std::vector<MessageEvent>& messages) {
+    if (!hasLocalSteps(kind))
+        return;
+    for (const MessageEvent& message : messages)
+        if (const auto next = std::ranges::lower_bound(steps, message.step);
+            message.kind == MessageKind::Average && (next == steps.end() || *next != message.step))
+            steps.insert(next, message.step);
+}
+
 RoundSlice cutRound(const Scenario& scenario, const RoundRow& shown, const RunBatch& rows) {
     RoundSlice slice;
     slice.round = shown;
@@ -85,6 +95,7 @@ RoundSlice cutRound(const Scenario& scenario, const RoundRow& shown, const RunBa
         if (belongsTo(scenario.architecture.kind, message, shown))
             slice.messages.push_back(message);
     sortByStart(slice.messages);
+    addAveragedSteps(slice.averagedSteps, scenario.architecture.kind, rows.messages);
     slice.memory.resize(static_cast<std::size_t>(scenario.cluster.workers));
     addMemory(slice.memory, rows.memory, shown);
     setCalls(slice, rows.calls);

@@ -22,6 +22,8 @@ struct RoundSlice {
     std::vector<std::vector<MemoryEvent>> memory;
     /// The calls of Python code in this step, by worker and then in order.
     std::vector<CallEvent> calls;
+    /// Local SGD: nearby steps whose messages average the weights, in ascending order.
+    std::vector<Step> averagedSteps;
     bool empty() const { return states.empty(); }
 };
 using RoundSlicePointer = std::shared_ptr<const RoundSlice>;
@@ -54,6 +56,8 @@ void addMemory(std::vector<std::vector<MemoryEvent>>&, const std::vector<MemoryE
 void setCalls(RoundSlice&, const std::vector<CallEvent>& rows);
 /// The call that a worker's Python code is in at a moment; null before its first.
 const CallEvent* callAt(const RoundSlice&, Rank, Time);
+/// Adds the steps that end with an average of local SGD to an ascending list.
+void addAveragedSteps(std::vector<Step>&, ArchitectureKind, const std::vector<MessageEvent>&);
 /// Cuts a shown round out of rows that reach further on both sides.
 RoundSlice cutRound(const Scenario&, const RoundRow& shown, const RunBatch& rows);
 /// A round of a run file as the lens shows it; empty when the file has no such round. Throws

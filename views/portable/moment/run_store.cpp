@@ -115,6 +115,7 @@ void RunStore::appendMessages(const RunBatch& batch) {
         m_messages[call.step].calls.push_back(call);
         m_latestCalls.add(call);
     }
+    addAveragedSteps(m_averagedSteps, m_scenario.architecture.kind, batch.messages);
     m_kept += batch.messages.size();
 }
 
@@ -301,6 +302,9 @@ RoundSlice RunStore::activityIn(const RoundRow& shown) const {
     const Step step = shown.step;
     RoundSlice slice;
     slice.round = shown;
+    const auto average = std::ranges::lower_bound(m_averagedSteps, step);
+    slice.averagedSteps.assign(std::ranges::prev(average, 1, m_averagedSteps.begin()),
+        std::ranges::next(average, 2, m_averagedSteps.end()));
     slice.memory.resize(static_cast<std::size_t>(std::max(m_scenario.cluster.workers, 0)));
     for (const Step of : {step, step + 1})
         if (const auto rows = m_messages.find(of); rows != m_messages.end())

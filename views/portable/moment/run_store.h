@@ -149,6 +149,7 @@ private:
         Time last; ///< latest delivery
     };
     std::map<Step, StepMessages> m_messages;
+    std::vector<Step> m_averagedSteps; ///< see RoundSlice
     LatestCalls m_latestCalls;
     std::size_t m_kept = 0;
     std::int64_t m_forgotten = 0;

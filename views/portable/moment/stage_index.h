@@ -50,7 +50,7 @@ struct SliceIndex {
     int units = 0; ///< of steps that overlap, which send each by itself; else 0
     double secondsPerByte = 0; ///< on an emulated link; 0 on a real one
     int period = 1; ///< local steps between two averages
-    Step horizon = 1; ///< steps that also end a period: the run's, or with earlier rules an epoch's
+    Step horizon = 1; ///< steps of the run, whose last one also ends a period
     bool pushes = false; ///< gossip on the exponential graph
     int workers = 0;
     int servers = 0;
