@@ -32,7 +32,7 @@ std::string choicesText(const ComparedSetup& setup, const Baseline& baseline) {
         {"setup", storedRequest(setup.request)}, {"baseline", storedRequest(baseline.request)}});
 }
 
-/// None if the choices are damaged, or lead to other scenarios in this release.
+/// None if the choices are damaged, or no longer lead to the stored scenarios.
 std::optional<ComparedSetup> setupOfChoices(const StoredBaseline& stored) {
     const nlohmann::json choices = parsedJsonIfAny(stored.choices);
     if (!choices.contains("setup") || !choices.contains("baseline"))

@@ -16,7 +16,7 @@ struct ShapedMeasurement {
     double modelEpochSeconds = 0; ///< from a simulation of the same steps
     double slowdown = 1;
     Disturbance disturbance = Disturbance::None; ///< the run then has no epoch time
-    bool awaitedSends = true; ///< false up to 9b121172
+    bool awaitedSends = true; ///< whether each step waited until its messages had left
     bool isRecorded = false; ///< shipped with the program; see recorded_points.h
 };
 

@@ -13,8 +13,8 @@ const EvaluationRow* evaluationOfEpoch(Epoch number, const Scenario& scenario,
     const auto epoch = std::ranges::lower_bound(epochs, number - 1, {}, &EpochRow::epoch);
     if (epoch == epochs.end() || epoch->epoch != number - 1) // a fork began within it
         return first->partialEpoch == 0 ? &*first : nullptr;
-    // Older files state a partial epoch only with evaluateEverySteps, and eager-SGD's epochs end
-    // a few samples late.
+    // partialEpoch is reliable only with evaluateEverySteps, and eager-SGD's epochs end a few
+    // samples late.
     const TrainingSettings& training = scenario.training;
     const bool isAtEnd = number % training.evaluateEveryEpochs == 0 || first->at <= epoch->end
         || (training.evaluateEverySteps && first->partialEpoch == 0);

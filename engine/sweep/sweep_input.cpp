@@ -66,7 +66,7 @@ SweepAxis normalizedAxis(SweepAxis axis) {
         const TypedSetting typed = typedSetting(typedPath, text);
         paths.push_back(typed.path);
         const nlohmann::json literal = parsedJsonIfAny(text);
-        // Sweeps of earlier releases have true and false for architecture.overlap.
+        // architecture.overlap also takes true and false, which stay as they were typed.
         const bool isPlain = literal.is_boolean()
             || (literal.is_discarded() ? nlohmann::json(text) : literal) == typed.value;
         if (!isPlain || typed.path == kindPath)

@@ -84,7 +84,7 @@ bool PhaseList::add(const ChangeEvent& change) {
 void PhaseList::apply(const ChangeEvent& change, std::vector<Disruption>& disruptions) {
     const Disruption frozen{Disruption::Kind::Frozen, change.node};
     const Disruption dead{Disruption::Kind::Dead, change.node};
-    const Disruption unknown{Disruption::Kind::UnknownChange, change.node}; // in version 1 files
+    const Disruption unknown{Disruption::Kind::UnknownChange, change.node};
     switch (change.action) {
     case ChangeAction::Kill:
     case ChangeAction::Depart:

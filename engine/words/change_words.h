@@ -13,8 +13,8 @@ namespace ringside {
 
 /// What a fault or live change did, in a few words: "W3 frozen"; empty where it has no mark.
 QString changeWords(const ChangeEvent& change, int workers);
-/// The same in a sentence, with rounds as the window counts them. A file from before changes were
-/// told by facts has the engine's sentence.
+/// The same in a sentence, with rounds as the window counts them. A change that was stored only
+/// as a sentence keeps that sentence.
 QString changeSentence(const ChangeEvent& change, const Crew& crew);
 /// Of everybody who has died so far and was not started anew, the newest first.
 QStringList departures(std::span<const ChangeEvent>, const Crew& crew);
@@ -23,7 +23,7 @@ QStringList departures(std::span<const ChangeEvent>, const Crew& crew);
 QString changedText(Time firstAt, const QString& firstWords, std::int64_t changes);
 
 /// What a run tells beside its changes, in a sentence, with rounds as the window counts them. A
-/// file from before remarks were told by facts has the engine's sentence.
+/// remark that was stored only as a sentence keeps that sentence.
 QString remarkSentence(const Remark& remark, const Crew& crew);
 
 /// Why a run ended: who died, with the last words of its process, or what else it was. Empty: it

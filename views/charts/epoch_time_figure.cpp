@@ -395,8 +395,8 @@ ModelTestPoint shapedTestPoint(
         point.slowdown = std::max(point.slowdown, shaped.slowdown);
         if (!shaped.awaitedSends && scenario.architecture.kind == ArchitectureKind::P2p
             && withoutStragglers(scenario) != scenario)
-            point.whyLeftOut = EpochTimeFigureText::tr(
-                "an earlier release did not wait for a straggler's sends");
+            point.whyLeftOut
+                = EpochTimeFigureText::tr("these runs did not wait for a straggler's sends");
     }
     return point;
 }

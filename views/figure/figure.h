@@ -214,7 +214,7 @@ struct Figure {
     NamingOptions naming;
     QStringList stamps; ///< for the caption: what holds for all series
     std::vector<ResultDetail> details; ///< the same for only some of them
-    QString caption; ///< text below the plot; files of earlier releases have their caption here
+    QString caption; ///< text below the plot, which replaces the generated caption
     QStringList tableColumns; ///< the English names, if the figure is in another language
     QString note; ///< one line below the plot, on screen only
     QString headline; ///< on screen, a low chart shows this value and its curves without axes

@@ -170,7 +170,7 @@ QString figureCaption(const Figure& figure) {
     const bool hasSubtitle = !shown.subtitle.isEmpty() && shown.subtitle != shown.y.title;
     QString first
         = hasSubtitle ? QStringLiteral("%1 (%2)").arg(shown.title, shown.subtitle) : shown.title;
-    if (!shown.caption.isEmpty()) { // from the file of an earlier release; it includes the setup
+    if (!shown.caption.isEmpty()) { // a stored caption includes the setup
         first = shown.caption;
         shown.stamps.clear();
     }

@@ -121,7 +121,7 @@ void removeAnnotations(Figure& figure, const FigureParts& hidden) {
 
 void removeExplanations(Figure& figure, const FigureParts& gone) {
     const bool lostIntervals = gone.contains(FigurePart::ErrorBars);
-    // The captions in files of earlier releases do not say which sentence is about the intervals.
+    // A caption that is one text does not say which sentence is about the intervals.
     if (lostIntervals
         && std::ranges::count(figure.legend, FigurePart::ErrorBars, &FigureLegend::part) == 0)
         figure.legend.push_back(

@@ -36,7 +36,7 @@ Scenario withChangedSettings(const Scenario& scenario, std::span<const ChangeEve
 
 Scenario withLiveChanges(const Scenario& scenario, std::span<const ChangeEvent> changes) {
     std::vector<ChangeEvent> settings;
-    std::map<Rank, double> slowdowns; // from the control protocol or an earlier release
+    std::map<Rank, double> slowdowns; // injected as faults
     for (const ChangeEvent& change : changes) {
         if (change.action == ChangeAction::Set && !isPlannedSetting(scenario, change))
             settings.push_back(change);

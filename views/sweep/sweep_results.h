@@ -51,7 +51,7 @@ inline constexpr const char* notesName = "notes.txt";
 /// ScenarioError.
 SweepResults sweepResults(const QString& folder, const SweepResults& before = {});
 /// The part of that which is quick enough for the GUI thread: it computes no model curves, and
-/// reads no run files to complete the table of an earlier release.
+/// reads no run files to fill in columns that the table lacks.
 SweepResults sweepPreview(const QString& folder);
 /// The sweep that an exported figure embeds, with its model. Throws FileError and ScenarioError.
 SweepResults sweepResultsOfFigure(const std::string& path);

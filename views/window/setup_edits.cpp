@@ -61,7 +61,7 @@ ScenarioRequest defaultRequest() {
     return ScenarioRequest(scenarioFromJson(builtInScenarios().front().text));
 }
 
-/// Earlier releases store only the scenario, and may have changed it since.
+/// The stored choices count only if they still give the stored scenario.
 ScenarioRequest lastRequest(const WindowSettings& settings) {
     ScenarioRequest request = defaultRequest();
     try {
