@@ -134,8 +134,8 @@ class CompatibilityTest(unittest.TestCase):
                 old_row.pop("text", None)  # wording may change
                 if table == "nodes":  # the causes of waiting were corrected, but keep their sum
                     causes = [name for name in old_row if name.startswith("wait_") and name != "wait_s"]
-                    self.assertLessEqual(set(causes), set(row))
-                    self.assertAlmostEqual(sum(float(row[name]) for name in causes),
+                    self.assertEqual(set(causes) - set(row), {"wait_host_s"})
+                    self.assertAlmostEqual(sum(float(row.get(name, 0)) for name in causes),
                                            sum(float(old_row.pop(name)) for name in causes))
                 self.assert_contains(row, old_row)
 

@@ -140,10 +140,10 @@ class OpenedRuns(unittest.TestCase):
     def test_pages_and_reports_have_the_same_answer_and_no_bars(self) -> None:
         run = self.record("ps", *SHORT, "--architecture", "ps")
         headline = inspect(run)["answer"]["headline"]
-        self.assertIn('"layouts"', page_data(self.page(run)))
+        self.assertIn('"bars":{', page_data(self.page(run)))
         set_in_file(run, "cluster.bandwidth_bits_per_s", "5e7")
         page = self.page(run)
-        self.assertNotIn('"layouts"', page_data(page))
+        self.assertNotIn('"bars":{', page_data(page))
         cli("report", run, "--to", self.work / "report")
         for text in (page, (self.work / "report/index.html").read_text()):
             self.assertIn(headline, text.replace("\u00a0", " "))
