@@ -145,7 +145,7 @@ class OpenedRuns(unittest.TestCase):
         page = self.page(run)
         self.assertNotIn('"bars":{', page_data(page))
         cli("report", run, "--to", self.work / "report")
-        for text in (page, (self.work / "report/index.html").read_text()):
+        for text in (page, (self.work / "report/REPORT.md").read_text()):
             self.assertIn(headline, text.replace("\u00a0", " "))
             self.assertIn(NOT_REPRODUCED, text)
 
