@@ -4,7 +4,6 @@
 #include "app/ringside-cli/messages.h"
 #include "engine/answer/run_baseline.h"
 #include "engine/answer/simulated_result.h"
-#include "engine/compare/scenario_differences.h"
 #include "engine/results/run_metrics.h"
 #include "engine/trace/phases.h"
 
@@ -30,20 +29,6 @@ ComparedSetup setupOfChoice(Scenario before, const Scenario& ran) {
     const ScenarioRequest exact = ScenarioRequest::exactly(ran);
     return afterChoice(
         ComparedSetup(exact.under(earlier != kind ? earlier : ArchitectureKind::Ring)), exact);
-}
-
-/// Explains why the same choice has another result in the GUI.
-std::string guiAdjustmentNotes(const Scenario& before, const Scenario& ran) {
-    const Adaptation gui
-        = ScenarioRequest(before).withArchitecture(ran.architecture.kind).adapted();
-    const PathSet differing = changedPaths(ran, gui.scenario);
-    std::string text;
-    for (const char* path :
-        {"architecture.piece_bytes", "training.recompute", "architecture.data_parallel"})
-        if (gui.errors.empty() && differing.contains(path))
-            text += "note: by default, the GUI also adjusts "
-                + settingChangeText(path, ran, gui.scenario) + ".\n";
-    return text;
 }
 
 /// The baseline is simulated, so it is fair only to a run that the same simulation reproduces.
@@ -72,7 +57,7 @@ ChosenBaseline baselineOfChoice(const RunResult& result, const Scenario& before)
         return {std::nullopt,
             "note: this run has no simulated baseline; record a second run and use "
             "`ringside-cli compare`.\n"};
-    std::string notes = guiAdjustmentNotes(before, result.scenario);
+    std::string notes;
     std::optional<double> seconds;
     if (!setup->baseline) {
         if (!setup->note.isEmpty()

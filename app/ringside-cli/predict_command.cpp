@@ -313,28 +313,6 @@ std::string globalBatchLine(const std::vector<PredictedRow>& rows) {
            "batch with it.\n";
 }
 
-/// Says which rows have epochs of fewer samples, or epochs that end with a straggler.
-std::string epochMeaningLines(const Scenario& scenario, const std::vector<PredictedRow>& rows) {
-    if (scenario.cluster.stragglers.empty() && !theory::stepsDiffer(scenario))
-        return {};
-    const auto countsRounds = [](const Scenario& one) {
-        return isEager(one.architecture.kind) && one.training.epochBy == EpochBy::Rounds
-            && one.architecture.stepsPerRound == 1;
-    };
-    const auto hasQuotas = [](const Scenario& one) {
-        return updatesOnArrival(one.architecture.kind)
-            && one.architecture.quota == Quota::PerWorker;
-    };
-    std::string text;
-    if (std::ranges::any_of(rows, countsRounds, &PredictedRow::scenario))
-        text += "Eager-SGD: " + std::string(reasonText(AdaptationReason::EpochInRounds))
-            + " See training.epoch_by.\n";
-    if (std::ranges::any_of(rows, hasQuotas, &PredictedRow::scenario))
-        text += "ps-async: " + std::string(reasonText(AdaptationReason::StepsPerWorker))
-            + " See architecture.quota.\n";
-    return text;
-}
-
 /// Unless they were requested by name, architectures that fit only into one of several nodes are
 /// left to the list of omissions.
 void omitSingleNodeRows(PredictedRows& all, const Scenario& scenario) {
@@ -427,8 +405,7 @@ int predictScenario(const PredictArguments& arguments) {
     const std::string footer
         = (isTransformer ? scarceMemoryLine(rows) + transformerCaveat(scenario) + '\n' : "")
         + overlapLine(rows) + compressionLine(rows) + omissionLines(all.omitted)
-        + missingStragglerLine(scenario, counts) + globalBatchLine(rows)
-        + epochMeaningLines(scenario, rows) + caveatLines(rows, asked)
+        + missingStragglerLine(scenario, counts) + globalBatchLine(rows) + caveatLines(rows, asked)
         + (arguments.notes && isTransformer ? transformerAssumptions(scenario) : "")
         + (arguments.notes ? noteLines(rows) : "");
     std::cout << (arguments.terms ? termsText(rows) : "") << (footer.empty() ? "" : "\n") << footer

@@ -59,34 +59,14 @@ std::string trainedText(const RunResult& result) {
     return steps + " (" + fixedText(fraction, fraction < 0.1 ? 3 : 2) + " of an epoch)";
 }
 
-/// What an epoch means, where unequal workers make it differ from a synchronous pass over the data.
+/// The work of a synchronous run, if an epoch of rounds has clearly less.
 std::string epochNote(const RunResult& result, const RunMetrics& metrics) {
-    const Scenario& scenario = result.scenario;
-    const ArchitectureKind kind = scenario.architecture.kind;
-    const std::string option = "`--architecture " + std::string(architecture(kind).id) + '`';
-    const std::int64_t synchronous = metrics.steps * scenario.cluster.workers;
-    if (result.eager && !hasSampleEpochs(scenario) && isUnequalWork(metrics.gradients, synchronous))
-        return "; a synchronous run computes " + std::to_string(synchronous)
-            + " gradients in the same number of steps\nnote: with training.epoch_by=rounds, an "
-              "epoch is "
-            + std::to_string(result.run.stepsPerEpoch) + " rounds, not one pass over the data. "
-            + option + " counts epochs in samples.";
-    if (!updatesOnArrival(kind) || scenario.architecture.quota != Quota::PerWorker
-        || result.end.outcome != Outcome::Finished || !result.ended)
-        return {};
-    Time first = result.end.cluster;
-    for (const NodeAccount& account : result.accounts)
-        if (account.node < scenario.cluster.workers && account.gradients >= result.run.steps)
-            first = std::min(first, account.finish);
-    const double idle = (result.end.cluster - first).seconds();
-    const double run = result.end.cluster.seconds();
-    // Equal workers also finish up to one step apart.
-    if (idle <= run * std::max(0.05, 1.0 / static_cast<double>(std::max<Step>(1, metrics.steps))))
-        return {};
-    return "\nnote: with architecture.quota=per_worker, every worker computes the same number of "
-           "gradients, so the fastest was idle for the last "
-        + timeText(idle) + " and the later epochs are slower. " + option
-        + " counts epochs in samples that all workers share.";
+    const std::int64_t synchronous = metrics.steps * result.scenario.cluster.workers;
+    return result.eager && !hasSampleEpochs(result.scenario)
+            && isUnequalWork(metrics.gradients, synchronous)
+        ? "; a synchronous run computes " + std::to_string(synchronous)
+            + " gradients in the same number of steps"
+        : "";
 }
 
 /// "worker-0..2, worker-5", or "worker-0, worker-8, ... (8 nodes)" for many ranges.

@@ -159,16 +159,6 @@ SweepPlan planFrom(const SweepArguments& arguments) {
         && plan.axes.size() == given.size())
         arguments.presets.warnIfUnused(plan.base);
     plan.movesStragglers = !resumes || stored.movesStragglers;
-    if (stored.base.earlierRules && !assigns(settings, "earlier_rules")) {
-        plan.base.earlierRules = true;
-        for (Scenario& setup : plan.setups | std::views::values)
-            setup.earlierRules = true;
-    }
-    if (stored.base.unawaitedSends && !assigns(settings, "unawaited_sends")) {
-        plan.base.unawaitedSends = true;
-        for (Scenario& setup : plan.setups | std::views::values)
-            setup.unawaitedSends = true;
-    }
     if (const std::size_t equals = arguments.target.find('='); !arguments.target.empty())
         plan.target
             = sweepTarget(arguments.target.substr(0, equals), arguments.target.substr(equals + 1));

@@ -39,11 +39,9 @@ Setup commonSetup(Setup setup) {
         return rankOf(link.node, scenario.cluster.workers) >= scenario.cluster.workers;
     });
     TrainingSettings& training = scenario.training;
-    if (training.learningRateScaling == LearningRateScaling::Linear) {
-        if (!updatesOnArrival(scenario.architecture.kind))
-            training.learningRate *= replicaCount(scenario);
-        training.learningRateScaling = LearningRateScaling::None;
-    }
+    if (sumsGradients(scenario))
+        training.learningRate *= replicaCount(scenario);
+    training.learningRateScaling = LearningRateScaling::Automatic;
     return setup;
 }
 

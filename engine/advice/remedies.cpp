@@ -200,8 +200,7 @@ void addFewerWorkers(std::vector<Remedied>& remedies, const Setup& setup) {
         return;
     const bool keepsUpdates = isSynchronous(scenario.architecture.kind)
         && scenario.architecture.compression == Compression::None
-        && scenario.data.deal == Deal::Shuffled
-        && scenario.training.learningRateScaling == LearningRateScaling::None;
+        && scenario.data.deal == Deal::Shuffled && !sumsGradients(scenario);
     std::vector<Remedied> fewer;
     for (int count = 1; count < workers; ++count)
         if (workers % count == 0) {

@@ -5,7 +5,6 @@
 #include "engine/data/dataset.h"
 #include "engine/prediction/estimator.h"
 #include "engine/results/script_costs.h"
-#include "engine/scenario/adaptation/equal_work.h"
 #include "engine/scenario/code/script_trace.h"
 #include "engine/simulated/simulate.h"
 #include "engine/trace/phases.h"
@@ -21,7 +20,7 @@ Scenario asItStands(const Scenario& scenario, std::span<const ChangeEvent> chang
 Scenario comparableScenario(Scenario scenario) {
     std::erase_if(scenario.faults,
         [](const PlannedFault& fault) { return fault.action != FaultAction::Slow; });
-    return withEqualSamples(std::move(scenario));
+    return scenario;
 }
 
 EpochEstimate simulatedEstimate(

@@ -20,7 +20,7 @@ namespace ringside {
 Scenario asItStands(const Scenario&, std::span<const ChangeEvent>);
 
 /// The scenario on which advice and "what if" are based. Slowdowns and changes keep their planned
-/// times, other faults are left out, and eager-SGD processes as many samples as synchronous SGD.
+/// times, and other faults are left out.
 Scenario comparableScenario(Scenario scenario);
 
 /// The estimate for such a scenario: simulated if that is affordable, so that a run shows the same

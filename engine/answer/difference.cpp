@@ -668,7 +668,7 @@ private:
             return {};
         if (hasOtherKind() && transfer < 0.4 * std::abs(change(StepPart::Transfer)))
             return isTree && own > other
-                    && 8 * m_settings.pieceBytes > gradientBytes(m_own.scenario)
+                    && 8 * treeChunkBytes(m_own.scenario) > gradientBytes(m_own.scenario)
                 ? tr("with such large chunks, the tree's levels send one after the other")
                 : QString();
         return sentBytes();

@@ -91,10 +91,8 @@ QString roughFactorText(double speedup) {
 
 QString learningRatesText(const PricePair<SeededRuns>& runs) {
     const auto rate = [](const Scenario& one) {
-        const bool isScaled
-            = scalingUnder(one, ArchitectureKind::Ring) == LearningRateScaling::Linear;
         return QLocale().toString(
-            one.training.learningRate * (isScaled ? replicaCount(one) : 1), 'g', 3);
+            one.training.learningRate * (sumsGradients(one) ? replicaCount(one) : 1), 'g', 3);
     };
     const QString own = rate(runs[1].scenario), other = rate(runs[0].scenario);
     return own == other ? PriceText::tr("rate %1, untuned").arg(own)

@@ -172,8 +172,8 @@ RoundWeights keptBefore(const ForkSource& source, Step round) {
             ? "; the momentum is reset to zero"
             : "; Adam's moments and step count are reset to zero";
     if (const ArchitectureSettings& settings = source.scenario.architecture;
-        hasLocalSteps(settings.kind) && !source.scenario.earlierRules
-        && kept->rounds % settings.period != 0 && kept->rounds < source.run.steps)
+        hasLocalSteps(settings.kind) && kept->rounds % settings.period != 0
+        && kept->rounds < source.run.steps)
         found.source += "; the replicas start from their average, within a period";
     if (source.scenario.architecture.outer)
         found.source += "; the outer momentum is reset to zero";

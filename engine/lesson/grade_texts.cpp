@@ -102,8 +102,6 @@ std::string feedbackText(const GradeBook& book, const StudentGrade& student,
         }
         Rehearsal rehearsal(
             *book.lessons[i], studentValues(*book.lessons[i], student.typedId), facts);
-        if (student.lessons[i].earlierRules)
-            rehearsal.useEarlierRules();
         text += lessonFeedback(*book.lessons[i], student.lessons[i], words, rehearsal);
     }
     return text;

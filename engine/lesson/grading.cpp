@@ -53,15 +53,11 @@ LessonGrade gradeOf(const HandIn& handIn, const Lesson& lesson, SimulatedFacts& 
     LessonGrade grade;
     grade.predicted = predictedBeforeRun(handIn, lesson);
     for (const HandInEntry& entry : handIn.entries)
-        if (concerns(entry, lesson) && entry.act == "transfer" && entry.answer) {
+        if (concerns(entry, lesson) && entry.act == "transfer" && entry.answer)
             grade.given = answerIn(lesson, entry);
-            grade.earlierRules = entry.earlierRules;
-        }
     const LessonQuestion& question = *lesson.act(Act::Transfer).question;
     try {
         Rehearsal rehearsal(lesson, studentValues(lesson, handIn.student), facts);
-        if (grade.earlierRules)
-            rehearsal.useEarlierRules();
         grade.right = rightAnswer(question, rehearsal);
         if (!grade.given)
             return grade;

@@ -20,7 +20,6 @@ struct LessonGrade {
     std::optional<GivenAnswer> given; ///< the last answer to the transfer question
     GivenAnswer right; ///< for this student's numbers
     bool isRight = false;
-    bool earlierRules = false; ///< of that answer
     FoundThought thought; ///< behind a wrong answer
     std::string error; ///< why the correct answer could not be computed
     int points() const {

@@ -62,7 +62,7 @@ std::optional<AnswerOrigin> originIn(const nlohmann::json& object) {
 HandInEntry entryOf(const nlohmann::json& object) {
     return {std::string(trimmed(textIn(object, "lesson"))), textIn(object, "sha256"),
         foldedText(trimmed(textIn(object, "act"))), answerIn(object), textIn(object, "tag"),
-        textIn(object, "run"), textIn(object, "at"), originIn(object), !object.contains("rules")};
+        textIn(object, "run"), textIn(object, "at"), originIn(object)};
 }
 
 } // namespace
@@ -143,8 +143,6 @@ std::string handInText(const HandIn& handIn) {
         if (!entry.run.empty())
             object["run"] = entry.run;
         object["at"] = entry.at;
-        if (!entry.earlierRules)
-            object["rules"] = 2;
         if (const auto& origin = entry.origin)
             object["origin"] = {{"student", origin->student}, {"variables", origin->variables},
                 {"file", origin->file}};

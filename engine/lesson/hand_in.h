@@ -30,7 +30,6 @@ struct HandInEntry {
     std::string run; ///< which one
     std::string at; ///< UTC, ISO 8601
     std::optional<AnswerOrigin> origin = {}; ///< of a transfer
-    bool earlierRules = false; ///< its runs are graded by withEarlierRules()
     bool operator==(const HandInEntry&) const = default;
 };
 

@@ -3,7 +3,6 @@
 
 #include "engine/scenario/architectures.h"
 #include "engine/scenario/cluster/machine_links.h"
-#include "engine/scenario/earlier_rules.h"
 #include "engine/scenario/schema/scenario_json.h"
 #include "engine/simulated/simulate.h"
 
@@ -70,11 +69,6 @@ Rehearsal::Rehearsal(
     : m_drawn(std::move(drawn))
     , m_simulated(simulated)
     , m_scenarios(scenariosOf(lesson, m_drawn, seed)) { }
-
-void Rehearsal::useEarlierRules() {
-    for (auto& [name, scenario] : m_scenarios)
-        scenario.earlierRules = dependsOnEarlierRules(scenario);
-}
 
 Quantity Rehearsal::value(const Formula& formula) {
     return formula.value([this](const std::string& name) { return lookUp(name); });

@@ -38,8 +38,6 @@ public:
     /// The text with its numbers.
     std::string filled(std::string_view text, const QuantityWords&);
     const Scenario& scenario(const std::string& run) const { return m_scenarios.at(run); }
-    /// Runs are simulated as by the releases that wrote earlier hand-ins.
-    void useEarlierRules();
     /// From now on the facts of this run are those.
     void replace(const std::string& run, RunFacts facts) { m_real[run] = std::move(facts); }
     const RunFacts& facts(const std::string& run, bool trained = false);

@@ -2,7 +2,6 @@
 #include "engine/prediction/transformer_worksheet.h"
 
 #include "engine/prediction/transformer_parts.h"
-#include "engine/scenario/earlier_rules.h"
 #include "engine/scenario/quantity_text.h"
 #include "engine/scenario/transformer/transformer_links.h"
 #include "engine/scenario/transformer/transformer_memory.h"
@@ -231,8 +230,7 @@ private:
     void addHidingTokens() {
         const int splits = m_grid.stages * m_grid.tensorRanks;
         const EffectiveLink& link = m_textbookLinks.replicas;
-        const bool overlaps = m_scenario.architecture.overlap != Overlap::None
-            || (m_costs.zeroStage == 3 && overlapsShardExchanges(m_scenario));
+        const bool overlaps = m_scenario.architecture.overlap != Overlap::None;
         const double now = m_tokens / m_grid.workers();
 
         std::string reason = m_language.phrase("This layout has %1.", {amount(now)}) + ' ';

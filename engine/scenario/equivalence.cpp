@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/scenario/equivalence.h"
 
+#include "engine/scenario/adaptation/activation_window.h"
 #include "engine/scenario/adaptation/adaptation.h"
 #include "engine/scenario/adaptation/scenario_request.h"
 #include "engine/scenario/architectures.h"
-#include "engine/scenario/earlier_rules.h"
 #include "engine/scenario/partition/parallel_grid.h"
 #include "engine/scenario/presets/cluster_links.h"
 #include "engine/scenario/presets/workload_presets.h"
@@ -31,12 +31,11 @@ bool averagesEveryGradient(const Scenario& scenario) {
 TrainingSettings updateRule(const Scenario& scenario) {
     constexpr double resolution = 1e12;
     TrainingSettings rule = scenario.training;
-    const int scale
-        = rule.learningRateScaling == LearningRateScaling::Linear ? replicaCount(scenario) : 1;
+    const int scale = sumsGradients(scenario) ? replicaCount(scenario) : 1;
     rule.learningRate = std::round(rule.learningRate * scale * resolution);
-    rule.learningRateScaling = LearningRateScaling::None;
+    rule.learningRateScaling = LearningRateScaling::Automatic;
     rule.batch = rule.accumulationSteps = 1;
-    rule.epochBy = EpochBy::Rounds;
+    rule.epochBy = EpochBy::Samples;
     return rule;
 }
 
@@ -55,12 +54,27 @@ bool haveSameDelays(const Scenario& a, const Scenario& b) {
 
 } // namespace
 
+Scenario withAutomaticOptions(Scenario scenario) {
+    Scenario automatic = scenario;
+    automatic.architecture.activationWindow.reset();
+    automatic.architecture.pieceBytes.reset();
+    ArchitectureSettings& options = scenario.architecture;
+    if (hasActivationWindow(automatic) == hasActivationWindow(scenario))
+        options.activationWindow.reset();
+    if (topologyOf(options.kind) != Topology::Trees
+        || treeChunkBytes(automatic) == treeChunkBytes(scenario))
+        options.pieceBytes.reset();
+    if (!sumsGradients(scenario))
+        scenario.training.learningRateScaling = LearningRateScaling::Automatic;
+    return scenario;
+}
+
 bool haveSameSettings(const Scenario& a, const Scenario& b) {
-    Scenario settings = a;
+    Scenario settings = withAutomaticOptions(a);
     settings.name = b.name;
     settings.notes = b.notes;
     settings.architecture.onDeath = b.architecture.onDeath;
-    return settings == b;
+    return settings == withAutomaticOptions(b);
 }
 
 bool differOnlyInLearning(Scenario own, const Scenario& other) {
@@ -72,20 +86,18 @@ bool differOnlyInLearning(Scenario own, const Scenario& other) {
 }
 
 std::string setupKey(const Scenario& scenario) {
-    Scenario key = withoutEffect(scenario, Effect::Neither);
+    Scenario key = withoutEffect(withAutomaticOptions(scenario), Effect::Neither);
     key.python.reset();
     key.seed = 0;
     if (key.faults.empty())
         key.architecture.onDeath = OnDeath::Stop;
     if (!isEager(key.architecture.kind))
-        key.training.epochBy = EpochBy::Rounds;
+        key.training.epochBy = EpochBy::Samples;
     static const Scenario defaults;
     for (const Setting& field : settings()) // options of other architectures have no effect
         if (field.path.starts_with("architecture.") && !field.acts(scenario)
             && !field.path.starts_with("architecture.outer"))
             field.set(key, field.value(defaults));
-    key.earlierRules = key.earlierRules && dependsOnEarlierRules(scenario);
-    key.unawaitedSends = key.unawaitedSends && dependsOnAwaitedSends(scenario);
     key.architecture.kind = ArchitectureKind::Ring;
     key.cluster.workers = 0;
     key.training.epochs = 1;
@@ -160,8 +172,7 @@ bool makeSameUpdates(const Scenario& one, const Scenario& other) {
     const bool haveSameShares = replicaCount(first) == replicaCount(second);
     if (averagesEveryGradient(first) && averagesEveryGradient(second))
         return haveSameShares || first.data.deal == Deal::Shuffled;
-    return haveSameShares && first.architecture == second.architecture
-        && first.earlierRules == second.earlierRules;
+    return haveSameShares && first.architecture == second.architecture;
 }
 
 std::optional<Scenario> withoutTiming(const Scenario& scenario) {

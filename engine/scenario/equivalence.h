@@ -8,6 +8,9 @@
 
 namespace ringside {
 
+/// Without the stated window, chunk size and scaling where the automatic ones give the same run.
+Scenario withAutomaticOptions(Scenario);
+
 // The senses in which two scenarios are the same. A new field must be considered in each.
 
 struct Adaptation;

@@ -62,6 +62,13 @@ double segmentBytes(const Scenario& scenario) {
         std::ceil(compressedBytes(scenario.architecture, shard)) / 16 + slack, tcpPayload, largest);
 }
 
+double treeChunkBytes(const Scenario& scenario) {
+    constexpr double minChunks = 16, maxChunks = 128, minBytes = 1024, usualBytes = 32768;
+    const double bytes = gradientBytes(scenario);
+    return scenario.architecture.pieceBytes.value_or(
+        std::max(bytes / maxChunks, std::clamp(bytes / minChunks, minBytes, usualBytes)));
+}
+
 int rackCount(const ClusterSettings& cluster) {
     return cluster.gpusPerNode ? (cluster.workers - 1) / std::max(1, *cluster.gpusPerNode) + 1
                                : cluster.racks;
@@ -200,6 +207,12 @@ Step totalSteps(const Scenario& scenario, std::int64_t samples) {
         scenario.training.epochs * stepsPerEpoch(scenario, samples));
 }
 
+bool sumsGradients(const Scenario& scenario) {
+    return scenario.training.learningRateScaling
+        == (updatesOnArrival(scenario.architecture.kind) ? LearningRateScaling::None
+                                                         : LearningRateScaling::Linear);
+}
+
 double effectiveLearningRate(const Scenario& scenario, Step step, Step stepsPerEpoch) {
     return learningRateAfter(scenario, static_cast<double>(step), stepsPerEpoch);
 }
@@ -210,8 +223,10 @@ double learningRateAfter(const Scenario& scenario, double done, Step stepsPerEpo
     double rate = training.learningRate;
     // An asynchronous server applies w undivided gradients where others apply their mean once.
     const double replicas = replicaCount(scenario);
-    if (training.learningRateScaling == LearningRateScaling::Linear)
-        rate *= updatesOnArrival(scenario.architecture.kind) ? 1 / replicas : replicas;
+    if (updatesOnArrival(scenario.architecture.kind))
+        rate *= sumsGradients(scenario) ? 1 : 1 / replicas;
+    else if (sumsGradients(scenario))
+        rate *= replicas;
     // The first step already moves: step s uses the rate that the straight line reaches at its end.
     const double warmupSteps = training.warmupEpochs * perEpoch;
     if (done + 1 < warmupSteps)

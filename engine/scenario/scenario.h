@@ -87,7 +87,7 @@ struct ArchitectureSettings {
     Collective collective = Collective::Ring;
     std::optional<double>
         activationS; ///< "activation_s": snapshot so long after the trigger; simulation only
-    bool activationWindow = false; ///< see activation_window.h
+    std::optional<bool> activationWindow; ///< see hasActivationWindow()
     bool barrierEachRound = false;
     int fullRoundEvery = 0; ///< K: round r with (r+1) mod K = 0 waits for everybody; 0 = never
     int streakLimit
@@ -99,8 +99,8 @@ struct ArchitectureSettings {
     ModelSync modelSync = ModelSync::Copy;
     std::optional<Step> stalenessBound; ///< steps ahead of the slowest (ps-async); none = unbounded
     double updateS = 0; ///< "update_s": serial time of one update at a server
-    Quota quota = Quota::PerWorker; ///< ps-async
-    double pieceBytes = 32768; ///< tree: what of a half travels at once, at most
+    Quota quota = Quota::Shared; ///< ps-async
+    std::optional<double> pieceBytes; ///< see treeChunkBytes()
     int period = 4; ///< H, local steps between two averages (local-sgd)
     std::optional<OuterSettings> outer; ///< local-sgd; none = the plain average
     Mix mix = Mix::CombineThenAdapt; ///< gossip
@@ -261,7 +261,7 @@ struct TrainingSettings {
     int epochs = 2;
     std::optional<Step> steps; ///< replaces epochs
     double learningRate = 0.1;
-    LearningRateScaling learningRateScaling = LearningRateScaling::None;
+    LearningRateScaling learningRateScaling = LearningRateScaling::Automatic;
     LearningRateSchedule learningRateSchedule = LearningRateSchedule::Constant;
     Optimizer optimizer = Optimizer::Sgd;
     double adamBeta1 = 0.9, adamBeta2 = 0.999, adamEpsilon = 1e-8;
@@ -272,7 +272,7 @@ struct TrainingSettings {
         decay; ///< [epoch, factor]: from that epoch on the rate is multiplied
     int evaluateEveryEpochs = 1;
     std::optional<int> evaluateEverySteps; ///< in addition to those epochs
-    EpochBy epochBy = EpochBy::Rounds; ///< affects the eager kinds only
+    EpochBy epochBy = EpochBy::Samples; ///< affects the eager kinds only
     Recompute recompute = Recompute::None;
     std::optional<int> recomputeLayers; ///< per segment of an MLP
     bool operator==(const TrainingSettings&) const = default;
@@ -335,8 +335,6 @@ struct Scenario {
     std::vector<PlannedFault> faults;
     std::vector<PlannedChange> changes;
     std::optional<PythonCode> python;
-    bool earlierRules = false; ///< see earlier_rules.h
-    bool unawaitedSends = false; ///< see dependsOnAwaitedSends()
 };
 
 /// Number of weights and biases of a network with these layer widths.
@@ -347,6 +345,9 @@ double gradientBytes(const Scenario&);
 std::optional<double> statedGradientBytes(const Scenario&);
 /// cluster.segment_bytes, or a sixteenth of the gradient as sent (with servers, of one shard).
 double segmentBytes(const Scenario&);
+/// architecture.piece_bytes, or a size that fills the trees' pipelines with few enough messages to
+/// simulate.
+double treeChunkBytes(const Scenario&);
 /// cluster.racks, or the nodes that the workers need with cluster.gpus_per_node.
 int rackCount(const ClusterSettings&);
 /// Number of servers a run really starts: S for ps and ps-async, else 0.
@@ -396,6 +397,8 @@ bool hasSampleEpochs(const Scenario&);
 bool hasRoundLimit(const Scenario&);
 /// Steps of the whole run: training.steps, or epochs x K. Sample epochs can take more rounds.
 Step totalSteps(const Scenario&, std::int64_t samples);
+/// Whether the learning rate applies to each replica's gradient, and not to their mean.
+bool sumsGradients(const Scenario&);
 /// The rate that multiplies the mean gradient in `step` (scaling, warm-up and decay applied).
 double effectiveLearningRate(const Scenario&, Step step, Step stepsPerEpoch);
 /// The same after `done` steps of training, which is fractional with sample epochs.

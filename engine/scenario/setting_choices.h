@@ -78,7 +78,7 @@ enum class Initialisation : std::uint8_t { He, Glorot, Normal, Pytorch };
 enum class DataSource : std::uint8_t { FashionMini, FashionMnist, Idx, Csv, Hyperplane, Spiral };
 /// How the samples of an epoch are dealt: all shuffled, or sorted by class and cut into a run each.
 enum class Deal : std::uint8_t { Shuffled, ByClass };
-enum class LearningRateScaling : std::uint8_t { None, Linear };
+enum class LearningRateScaling : std::uint8_t { Automatic, None, Linear };
 /// What ends an epoch of eager-SGD: a fixed number of rounds, or the samples of a synchronous
 /// epoch.
 enum class EpochBy : std::uint8_t { Rounds, Samples };

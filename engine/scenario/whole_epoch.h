@@ -31,8 +31,7 @@ inline Step averagedSteps(const Scenario& scenario, std::int64_t samples) {
     if (total >= epoch || (hasPlan && total > 0))
         return total;
     // The few steps of a timing study stand for a long run, which has whole periods.
-    const bool isStudy = scenario.data.samples && !scenario.earlierRules;
-    const Step period = isStudy ? localStepCount(scenario.architecture) : 1;
+    const Step period = scenario.data.samples ? localStepCount(scenario.architecture) : 1;
     return (epoch + period - 1) / period * period;
 }
 

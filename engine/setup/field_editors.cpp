@@ -172,6 +172,18 @@ FieldEditorKind editorKind(const Setting& setting) {
             [](Scenario& scenario, int index) {
                 scenario.cluster.gradientBits = index == 1 ? 16 : 32;
             }};
+    if (setting.path == "architecture.activation_window")
+        return ChoiceField{{QT_TRANSLATE_NOOP("ScenarioField", "automatic"),
+                               QT_TRANSLATE_NOOP("ScenarioField", "on"),
+                               QT_TRANSLATE_NOOP("ScenarioField", "off")},
+            [](const Scenario& scenario) {
+                const std::optional<bool> isOn = scenario.architecture.activationWindow;
+                return !isOn ? 0 : *isOn ? 1 : 2;
+            },
+            [](Scenario& scenario, int index) {
+                scenario.architecture.activationWindow
+                    = index > 0 ? std::optional(index == 1) : std::nullopt;
+            }};
     if (setting.path == "architecture.zero_stage")
         return ChoiceField{
             {QT_TRANSLATE_NOOP("ScenarioField", "1: optimizer state"),

@@ -89,7 +89,7 @@ Scenario startingPoint(Scenario scenario) {
             .bucketBytes = own.bucketBytes,
             .units = own.units,
             .layerTimes = own.layerTimes};
-        scenario.training.epochBy = EpochBy::Rounds;
+        scenario.training.epochBy = EpochBy::Samples;
     }
     scenario.cluster.stragglers.clear();
     scenario.cluster.nodes.clear();
@@ -102,8 +102,6 @@ Scenario startingPoint(Scenario scenario) {
 /// Removes the settings in which `result` differs from `start` only because of its architecture
 /// and workers, as the lists choose them.
 void eraseDerivedPaths(PathSet& paths, const Scenario& start, const Scenario& result) {
-    if (result.architecture.pieceBytes == treeChunkBytes(gradientBytes(result)))
-        paths.erase("architecture.piece_bytes");
     if (!supports(start, Capability::GpuCosts) || !supports(result, Capability::GpuCosts))
         return;
     if (result.architecture.sequenceParallel == (gridOf(result).tensorRanks > 1))
@@ -227,7 +225,7 @@ PathSet ResultNamer::chosenPaths(Scenario asked, const Scenario& result) const {
                                      {.preferred = {chosen.begin(),
                                           chosen.end()}}).scenario
                                                      : asked;
-        PathSet missing = changedPaths(reached, result);
+        PathSet missing = changedPaths(withAutomaticOptions(reached), withAutomaticOptions(result));
         eraseDerivedPaths(missing, start, result);
         std::erase_if(missing, [&](const std::string& path) {
             return chosen.contains(path) || !counts(path, result);

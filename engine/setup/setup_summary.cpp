@@ -207,10 +207,6 @@ QString briefNoteText(AdaptationReason note) {
         return SetupSummaryText::tr("global batch changed");
     case AdaptationReason::UnscaledCompute:
         return SetupSummaryText::tr("compute time not scaled");
-    case AdaptationReason::EpochInRounds:
-        return SetupSummaryText::tr("epochs count rounds");
-    case AdaptationReason::StepsPerWorker:
-        return SetupSummaryText::tr("steps per worker");
     case AdaptationReason::TooFewSteps:
         return SetupSummaryText::tr("too few steps");
     case AdaptationReason::OtherSplit:

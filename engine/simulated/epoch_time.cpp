@@ -79,9 +79,8 @@ EpochTime simulatedEpochTime(const Scenario& scenario, const EpochTimeOptions& g
     Step steps = averagedSteps(scenario, options.samples);
     // A sample of whole periods has as many exchanges per step as a long run.
     if (steps > (period > 1 ? std::max(most, 4 * period) : most))
-        steps = most >= epoch && (period == 1 || scenario.earlierRules)
-            ? most / epoch * epoch
-            : std::max(period, most / period * period);
+        steps = most >= epoch && period == 1 ? most / epoch * epoch
+                                             : std::max(period, most / period * period);
     const RunResult result = finished(scenario, steps, options);
     const RunMetrics metrics = runMetrics(result);
     EpochTime time{.seconds = metrics.wholeEpochSeconds,

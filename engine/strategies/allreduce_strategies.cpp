@@ -62,7 +62,7 @@ const AllreduceStrategy& allreduceStrategy(ArchitectureKind kind) {
             .allreduce =
                 [](Node& node, Replica& replica, Step step) {
                     return doubleTreeAllreduce(node, replica.rackSize(), replica.gradient(),
-                        replica.settings().pieceBytes, step);
+                        treeChunkBytes(replica.scenario()), step);
                 }},
         {.kind = ArchitectureKind::Hierarchical,
             .messages = {Chunk, Across},

@@ -126,11 +126,7 @@ ChangeEvent rejoinEvent(
 }
 
 bool averagesAfter(const Scenario& scenario, const RunPlan& plan, Step step) {
-    const int period = scenario.architecture.period;
-    if (!scenario.earlierRules || plan.stepsPerEpoch < 1)
-        return (step + 1) % period == 0 || step + 1 == plan.steps;
-    const Step ofEpoch = (step + plan.origin()) % plan.stepsPerEpoch;
-    return (ofEpoch + 1) % period == 0 || plan.endsEpoch(step) || step + 1 == plan.steps;
+    return (step + 1) % scenario.architecture.period == 0 || step + 1 == plan.steps;
 }
 
 Membership::Membership(Node& node, const Scenario& scenario)

@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/strategies/merged_collectives.h"
-#include "engine/scenario/earlier_rules.h"
 
 #include <algorithm>
 
@@ -36,7 +35,7 @@ MergedCollectives::MergedCollectives(Node& node, const Scenario& scenario,
 /// the new weights after the last reduction.
 void MergedCollectives::planExchanges(const std::vector<Use>& uses, const Scenario& scenario) {
     const bool overlaps = scenario.architecture.overlap != Overlap::None;
-    const std::int64_t ahead = overlapsShardExchanges(scenario) ? 1 : 0;
+    const std::int64_t ahead = overlaps ? 1 : 0;
     const int zeroStage = m_blocks.costs().zeroStage;
     const std::int64_t count = std::ssize(uses);
     const auto gatherFor = [&](std::int64_t index) {

@@ -83,7 +83,7 @@ std::vector<double> sharersByKind(const Scenario& scenario) {
 /// The send order also holds among the segments that queue at a receiver.
 void addIngressPriorities(NicSettings& settings, const Scenario& scenario) {
     const ArchitectureSettings& a = scenario.architecture;
-    if (!stepsOverlap(a) || a.transmit == Transmit::InOrder || scenario.earlierRules)
+    if (!stepsOverlap(a) || a.transmit == Transmit::InOrder)
         return;
     settings.ingressPriorities = sendPriorities(unitsOf(scenario), a.transmit);
     if (hasServers(a.kind)) { // their messages count from the last unit

@@ -23,8 +23,7 @@ Task<> trainP2pOverlapped(Node& node, Replica& replica) {
         co_await computeBuckets(node, replica, step);
         co_await bucketsExchanged(node, replica, step);
         replica.apply(replica.sum(), step);
-        if (!replica.scenario().unawaitedSends)
-            co_await node.sendsDone();
+        co_await node.sendsDone();
         replica.done(step, node.rank() == 0);
     }
 }

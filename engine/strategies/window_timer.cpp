@@ -18,7 +18,7 @@ Tag windowClosed(Step round) {
 
 WindowTimer::WindowTimer(Node& node, const Scenario& scenario, const RunPlan& plan)
     : m_node(node)
-    , m_isOn(scenario.architecture.activationWindow && scenario.cluster.emulate)
+    , m_isOn(hasActivationWindow(scenario))
     , m_usesWallClock(plan.native) {
     if (m_isOn)
         m_normal.ps = localStepCount(scenario.architecture)

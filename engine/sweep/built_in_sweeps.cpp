@@ -11,11 +11,11 @@ BuiltInSweep priceSweep() {
   "ringside_sweep": 1,
   "scenario": { "name": "accuracy-price",
     "notes": "Each worker is 5 ms slower than the previous one. Do momentum and non-IID data change what it costs not to wait? The learning rate is not tuned: at 0.03 instead of 0.1, solo with momentum loses about 3 points instead of 16.",
-    "architecture": { "kind": "ring" },
+    "architecture": { "kind": "ring", "activation_window": false },
     "cluster": { "workers": 8, "bandwidth_bits_per_s": 1e8, "segment_bytes": 8192,
       "compute": { "kind": "fixed", "seconds": 0.02 },
       "stragglers": [{ "kind": "linear_skew", "step_s": 0.005 }] },
-    "training": { "batch": 25, "epochs": 20, "learning_rate": 0.1, "epoch_by": "samples" } },
+    "training": { "batch": 25, "epochs": 20, "learning_rate": 0.1 } },
   "vary": { "architecture.kind": ["ring", "eager-majority", "eager-solo"],
     "training.momentum": [0, 0.9], "data.deal": ["shuffled", "by_class"] },
   "repeat": 5, "simulate": true, "train": true
@@ -32,7 +32,7 @@ std::vector<BuiltInSweep> unlistedSweeps() {
     "architecture": { "kind": "ring" },
     "cluster": { "workers": 4, "bandwidth_bits_per_s": 1e8,
       "compute": { "kind": "lognormal", "mean_s": 0.05, "cv": 0.57 } },
-    "training": { "batch": 25, "epochs": 2, "learning_rate": 0.1, "epoch_by": "samples" } },
+    "training": { "batch": 25, "epochs": 2, "learning_rate": 0.1 } },
   "vary": { "architecture.kind": ["ring", "eager-majority"], "cluster.workers": [2, 4, 8, 16] },
   "repeat": 5, "simulate": false
 })"},
@@ -43,7 +43,7 @@ std::vector<BuiltInSweep> unlistedSweeps() {
     "architecture": { "kind": "ring" },
     "cluster": { "workers": 8, "bandwidth_bits_per_s": 1e8,
       "compute": { "kind": "lognormal", "mean_s": 0.05, "cv": 0.5 } },
-    "training": { "batch": 25, "epochs": 4, "learning_rate": 0.1, "epoch_by": "samples" } },
+    "training": { "batch": 25, "epochs": 4, "learning_rate": 0.1 } },
   "vary": { "architecture.kind": ["ring", "eager-majority", "eager-solo"],
     "cluster.compute.cv": [0.1, 1, 2] },
   "repeat": 5, "simulate": false
@@ -57,7 +57,7 @@ std::vector<BuiltInSweep> unlistedSweeps() {
     "notes": "Compute times are log-normal, as in video training (coefficient of variation 0.57). A small quorum waits less but applies stale gradients; periodic full rounds bound the staleness. full_round_every 0 means never. A quorum of 1 costs about 1 point, and nothing at a third of the learning rate.",
     "architecture": { "kind": "eager-quorum", "quorum": 2 },
     "cluster": { "workers": 8, "compute": { "kind": "lognormal", "mean_s": 0.05, "cv": 0.57 } },
-    "training": { "batch": 25, "epochs": 5, "learning_rate": 0.1, "epoch_by": "samples" } },
+    "training": { "batch": 25, "epochs": 5, "learning_rate": 0.1 } },
   "vary": { "architecture.quorum": [1, 2, 4, 6, 8], "architecture.full_round_every": [0, 4, 16] },
   "repeat": 3, "simulate": true, "train": true
 })"}};

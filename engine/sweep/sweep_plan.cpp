@@ -9,7 +9,6 @@
 #include "engine/scenario/adaptation/steady_state.h"
 #include "engine/scenario/adaptation/worker_count.h"
 #include "engine/scenario/cluster/compute_times.h"
-#include "engine/scenario/earlier_rules.h"
 #include "engine/scenario/planned_changes.h"
 #include "engine/scenario/run_kind.h"
 #include "engine/scenario/schema/json_text.h"
@@ -155,9 +154,6 @@ Scenario uncheckedScenarioAt(const SweepPlan& plan, const std::vector<std::strin
         if (plan.evaluatesBySteps && plan.target
             && plan.target->kind == TrainingTarget::Kind::TestAccuracy)
             evaluateBySteps(scenario);
-        if (scenario.earlierRules)
-            scenario = withEarlierRules(scenario);
-        scenario.unawaitedSends = scenario.unawaitedSends && dependsOnAwaitedSends(scenario);
         return plan.steadyState ? withSteadyState(scenario) : scenario;
     } catch (const ScenarioError& error) {
         refuseAt(plan, values, error.faults());

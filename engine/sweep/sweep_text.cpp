@@ -36,15 +36,6 @@ std::string impliedStudy(const Scenario& base) {
 }
 
 Scenario baseOf(const json& value) {
-    // Stored sweeps list every field; one written by hand gets today's defaults.
-    if (value.contains("notes") && value.contains("faults")) {
-        json stored = value; // the earlier rules may matter only at some grid points
-        const json settings = value.value("architecture", json::object());
-        stored.emplace(
-            "earlier_rules", settings.contains("period") && settings.contains("servers"));
-        stored.emplace("unawaited_sends", true);
-        return scenarioOfRecord(jsonText(stored));
-    }
     if (!value.is_string())
         return scenarioFromJson(jsonText(value));
     for (const BuiltInScenario& builtIn : builtInScenarios())

@@ -146,16 +146,15 @@ Constants constantsOf(
     constants.sharedUplink = cluster.betweenRacks.shared;
     constants.farLatency
         = cluster.machines.empty() ? cluster.betweenRacks.latencyS : cluster.latencyS;
-    constants.pieceBytes = scenario.architecture.pieceBytes;
+    constants.pieceBytes = treeChunkBytes(scenario);
     constants.accumulationSteps = scenario.training.accumulationSteps;
     constants.computeSeconds = constants.accumulationSteps * computeSeconds;
     constants.updateSeconds = scenario.architecture.updateS;
     constants.segmentBytes = cluster.sharing == Sharing::Fifo ? 0 : segmentBytes(scenario);
     constants.allreduceTable = allreduceTableInUse(scenario);
     constants.period = localStepCount(scenario.architecture);
-    constants.horizon = scenario.earlierRules  ? 0
-        : stepsPerEpoch(scenario, samples) > 0 ? averagedSteps(scenario, samples)
-                                               : constants.period;
+    constants.horizon = stepsPerEpoch(scenario, samples) > 0 ? averagedSteps(scenario, samples)
+                                                             : constants.period;
     constants.pushes = isGradientPush(scenario.architecture);
     constants.overlap = scenario.architecture.overlap != Overlap::None;
     constants.transmit = scenario.architecture.transmit;
@@ -170,9 +169,8 @@ Constants constantsOf(
     constants.readySeconds = std::move(draws.readySeconds);
     if (!constants.readySeconds.empty() && waitsPartially(scenario))
         constants.readySeconds = partialWaitingSeconds(scenario, computeSeconds,
-            hasLocalSteps(scenario.architecture.kind) && constants.horizon > 0
-                ? constants.horizon
-                : constants.stepsPerEpoch);
+            hasLocalSteps(scenario.architecture.kind) ? constants.horizon
+                                                      : constants.stepsPerEpoch);
     constants.workerSeconds = std::move(draws.workerSeconds);
     // If all workers are equally slow, as a lone straggler is, nobody waits: it is compute time.
     if (!cluster.stragglers.empty() && !constants.readySeconds.empty() && !workersDiffer(constants))

@@ -232,15 +232,9 @@ std::string_view localSgdAssumption(const Constants& c) {
 double localSgdRunSeconds(const Constants& c, Step steps) {
     if (c.stepsPerEpoch < 1)
         return static_cast<double>(steps) * stepSeconds(ArchitectureKind::LocalSgd, c);
-    if (c.horizon > 0) {
-        Constants run = c;
-        run.stepsPerEpoch = run.horizon = steps;
-        return localSgd(run).epochSeconds;
-    }
-    Constants rest = c; // the last epoch may be cut short; its last step averages
-    rest.stepsPerEpoch = steps % c.stepsPerEpoch;
-    const Step epochs = steps / c.stepsPerEpoch;
-    return static_cast<double>(epochs) * localSgd(c).epochSeconds + localSgd(rest).epochSeconds;
+    Constants run = c;
+    run.stepsPerEpoch = run.horizon = steps;
+    return localSgd(run).epochSeconds;
 }
 
 } // namespace ringside::theory

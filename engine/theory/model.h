@@ -43,7 +43,7 @@ struct Constants {
     double updateSeconds = 0; ///< t_u
     double segmentBytes = 0; ///< 0 = fifo: whole messages
     int period = 1; ///< H, local steps between two exchanges (local-sgd, eager kinds)
-    Step horizon = 0; ///< local SGD also averages after these steps, the run's; 0: after each epoch
+    Step horizon = 0; ///< local SGD also averages after these steps, the run's; 0: one epoch
     bool pushes = false; ///< gossip on the exponential graph
     bool overlap = false; ///< communication may hide behind compute
     Step stepsPerEpoch = 0; ///< K = floor(n / global batch), whatever training.steps is

@@ -2,7 +2,6 @@
 #include "engine/theory/transformer_step.h"
 
 #include "engine/base/phrase.h"
-#include "engine/scenario/earlier_rules.h"
 #include "engine/scenario/quantity_text.h"
 #include "engine/scenario/transformer/transformer_blocks.h"
 #include "engine/scenario/transformer/transformer_links.h"
@@ -31,7 +30,7 @@ double exposedExchange(const TransformerCosts& costs, const StageContent& conten
     const bool overlaps = scenario.architecture.overlap != Overlap::None;
     const double layer = 1.0 / std::max(1, content.layers),
                  once = costs.exchangesPerStep() * gather;
-    if (costs.zeroStage >= 2 && !overlapsShardExchanges(scenario))
+    if (costs.zeroStage >= 2 && !overlaps)
         return costs.zeroStage == 2 ? once : 0; // the other exchanges are part of the passes
     if (costs.zeroStage == 3)
         return gather * layer;
@@ -63,7 +62,7 @@ StageTimes stageTimes(const TransformerCosts& costs, const TransformerLinks& lin
     const double forward = layers * (costs.layer.forward + 2 * allreduce)
         + (content.hasHead ? costs.head.forward : 0);
     const double backward = parts.total() - forward;
-    if (costs.zeroStage >= 2 && !overlapsShardExchanges(scenario))
+    if (costs.zeroStage >= 2 && scenario.architecture.overlap == Overlap::None)
         parts.data = costs.zeroStage == 3 ? 3 * gather : gather;
     else if (costs.zeroStage == 3) // prefetching hides one collective forward, and two backward
         parts.data = std::max(0.0, gather - forward) + std::max(0.0, 2 * gather - backward);

@@ -41,7 +41,7 @@ double DriftBounds::safe() const {
 
 DriftBounds driftBounds(const Scenario& scenario, const EagerBook& book) {
     double scale = 1;
-    if (scenario.training.learningRateScaling == LearningRateScaling::Linear)
+    if (sumsGradients(scenario))
         scale = scenario.cluster.workers;
     return {.rate = scenario.training.learningRate * scale,
         .squaredNorm = book.largestSquaredNorm(),

@@ -66,25 +66,16 @@ private slots:
         QCOMPARE(studentValues(lesson, "s1001").at("link"), 22e6); // the example of the format
         QCOMPARE(studentValues(lesson, " S 1001").at("link"), 22e6);
     }
-    void earlierHandInsKeepTheirRules() {
+    void aHandInNeedsNoKeyForItsRules() {
         const BuiltInLesson& builtIn
             = *std::ranges::find(builtInLessons(), "meet-less-often", &BuiltInLesson::name);
         std::vector lessons{readBuiltInLesson(builtIn)};
         std::ranges::find(lessons[0].runs, "p25", &LessonRun::name)->fields
             = {{"architecture.period", "500"}};
         SimulatedFacts facts;
-        Rehearsal rehearsal(lessons[0], {}, facts);
-        QVERIFY(!rehearsal.scenario("p25").earlierRules);
-        rehearsal.useEarlierRules();
-        QVERIFY(rehearsal.scenario("p25").earlierRules);
-
-        const std::string today = handInText(honest("s1", lessons, facts));
-        std::string earlier = today;
-        earlier.replace(earlier.rfind("\"rules\""), 7, "\"other\"");
-        const GradeBook book
-            = gradeHandIns({{"a", today}, {"b", handInText(readHandIn(earlier))}}, lessons, facts);
-        QVERIFY(!book.students.at(0).lessons.at(0).earlierRules);
-        QVERIFY(book.students.at(1).lessons.at(0).earlierRules);
+        const std::string text = handInText(honest("s1", lessons, facts));
+        QVERIFY(text.find("\"rules\"") == text.npos);
+        QVERIFY(gradeHandIns({{"a", text}}, lessons, facts).students.at(0).lessons.at(0).isRight);
     }
     void handInsReadBack();
     void refusesWhatIsNone();

@@ -233,8 +233,6 @@ private slots:
             return steps;
         };
         QCOMPARE(averagedSteps(), (std::set<Step>{3, 7, 11, 13}));
-        scenario.earlierRules = true;
-        QCOMPARE(averagedSteps(), (std::set<Step>{3, 4, 8, 9, 13}));
     }
     void gossipTrainsSo_data() {
         QTest::addColumn<int>("workers");

@@ -127,7 +127,7 @@ Variant ExploreWindow::variantOf(const Scenario& other) const {
     const WhatIfRequest request = m_model.request();
     Scenario derived = request.adjusted(variant.appliedTo(request.choices())).setup.scenario;
     for (const char* path : {"name", "notes", "python", "faults", "changes", "data.samples",
-             "cluster.emulate", "training.epoch_by", "training.steps"})
+             "cluster.emulate", "training.steps"})
         copySetting(path, other, derived);
     return variant.withEdit(derived, other);
 }

@@ -26,7 +26,6 @@ constexpr const char *noUndo = "none", *impossibleUndo = "impossible";
             .toStdString());
 }
 
-/// With its epochs counted in samples.
 Scenario adaptedExample(const BuiltInScenario& builtIn) {
     return ScenarioRequest(scenarioFromJson(builtIn.text)).adapted().scenario;
 }
@@ -49,7 +48,7 @@ std::string scenarioLink(const Scenario& scenario) {
             changed[section] = content;
         }
     }
-    // A missing field can have a meaning of its own, for the sake of older files.
+    // Some defaults depend on other fields.
     const std::string text = jsonText(changed);
     return scenarioFromJson(text) == scenario ? text : jsonText(all);
 }

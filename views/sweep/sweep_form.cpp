@@ -87,9 +87,6 @@ Scenario sharedBase(const SweepPlan& plan) {
     Scenario base = plan.base;
     for (const Adjustment& adjustment : adapted.shared.adjustments)
         copySetting(adjustment.path, adapted.shared.scenario, base);
-    for (const auto& variant : adapted.variants)
-        if (variant.scenario.architecture.kind == ArchitectureKind::Tree)
-            base.architecture.pieceBytes = variant.scenario.architecture.pieceBytes;
     return base;
 }
 

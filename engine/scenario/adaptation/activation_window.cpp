@@ -36,10 +36,21 @@ LinkRange linkRangeOf(const ClusterSettings& cluster) {
 
 } // namespace
 
+bool hasActivationWindow(const Scenario& scenario) {
+    const ArchitectureSettings& settings = scenario.architecture;
+    if (!isEager(settings.kind) || !scenario.cluster.emulate)
+        return false;
+    if (settings.activationWindow)
+        return *settings.activationWindow;
+    Scenario base = scenario;
+    base.cluster.stragglers.clear();
+    return !settings.activationS && scenario.cluster.compute.kind != ComputeKind::Measured
+        && !computeTimesVary(base);
+}
+
 double activationWindowSeconds(const Scenario& scenario) {
     const int workers = scenario.cluster.workers;
-    if (!scenario.architecture.activationWindow || !isEager(scenario.architecture.kind)
-        || !scenario.cluster.emulate || workers < 2)
+    if (!hasActivationWindow(scenario) || workers < 2)
         return 0;
     const LinkRange links = linkRangeOf(scenario.cluster);
     const double bytes = gradientBytes(scenario);

@@ -8,7 +8,6 @@
 #include "engine/scenario/adaptation/steady_state.h"
 #include "engine/scenario/adaptation/worker_count.h"
 #include "engine/scenario/architectures.h"
-#include "engine/scenario/cluster/stragglers.h"
 #include "engine/scenario/validation/split_validation.h"
 #include "engine/scenario/validation/validate.h"
 #include "engine/scenario/workload.h"
@@ -170,29 +169,6 @@ void dropImpossibleFaults(AdaptationDraft& draft) {
     draft.set("faults", scenario.faults, possible, AdaptationReason::Unsupported);
 }
 
-void countEpochsInSamples(AdaptationDraft& draft) {
-    Scenario& scenario = draft.scenario();
-    if (isEager(draft.kind()) && !isFederated(scenario.architecture))
-        draft.noteIf(!draft.set("training.epoch_by", scenario.training.epochBy, EpochBy::Samples,
-                         AdaptationReason::EqualSamples),
-            AdaptationReason::EpochInRounds);
-    if (updatesOnArrival(draft.kind()))
-        draft.noteIf(!draft.set("architecture.quota", scenario.architecture.quota, Quota::Shared,
-                         AdaptationReason::SampleBudget),
-            AdaptationReason::StepsPerWorker);
-}
-
-/// With random or measured compute times no two workers are equally fast, so the window is no help.
-void openActivationWindow(AdaptationDraft& draft) {
-    Scenario& scenario = draft.scenario();
-    Scenario base = scenario;
-    base.cluster.stragglers.clear();
-    if (isEager(draft.kind()) && scenario.cluster.emulate && !scenario.architecture.activationS
-        && scenario.cluster.compute.kind != ComputeKind::Measured && !computeTimesVary(base))
-        draft.set("architecture.activation_window", scenario.architecture.activationWindow, true,
-            AdaptationReason::OnlyStragglersLate);
-}
-
 /// See scalingUnder(). A split model has fewer replicas to scale by than a server has workers.
 void keepUpdateSize(AdaptationDraft& draft) {
     const Scenario& original = draft.original();
@@ -204,8 +180,7 @@ void keepUpdateSize(AdaptationDraft& draft) {
         || !draft.set("training.learning_rate_scaling", training.learningRateScaling, scaling,
             AdaptationReason::UpdateSize))
         return;
-    if (updatesOnArrival(draft.kind()) == (scaling == LearningRateScaling::None)
-        && replicaCount(original) != replicaCount(scenario))
+    if (sumsGradients(scenario) && replicaCount(original) != replicaCount(scenario))
         draft.set("training.learning_rate", training.learningRate,
             training.learningRate * replicaCount(original) / replicaCount(scenario),
             AdaptationReason::UpdateSize);
@@ -239,10 +214,8 @@ Adaptation adaptWith(const Scenario& requested, ArchitectureKind kind,
     scenario.training.batch = requested.training.batch;
     scenario.cluster.compute = requested.cluster.compute;
     const ArchitectureKind own = original.architecture.kind;
-    if (kind != own) {
+    if (kind != own)
         draft.set("python", scenario.python, std::nullopt, AdaptationReason::Unsupported);
-        draft.set("earlier_rules", scenario.earlierRules, false, AdaptationReason::Unsupported);
-    }
     adaptCluster(draft, scope, showsPurpose);
     fitToWorkers(draft);
     resetUnsupportedOptions(draft);
@@ -252,11 +225,6 @@ Adaptation adaptWith(const Scenario& requested, ArchitectureKind kind,
         showsPurpose && triggerOf(kind) == Trigger::Quorum)
         draft.set("architecture.quorum", quorum,
             std::clamp(scenario.cluster.workers - 1, 1, quorum), AdaptationReason::Quorum);
-    if (scope == AdaptationScope::Full
-        || (scope == AdaptationScope::Comparison && familyOf(kind) != familyOf(own))) {
-        countEpochsInSamples(draft);
-        openActivationWindow(draft);
-    }
     if (scope != AdaptationScope::Options)
         keepUpdateSize(draft);
     if (scope == AdaptationScope::Full)
@@ -340,9 +308,10 @@ Adaptation withRequirements(const Scenario& scenario, ArchitectureKind kind) {
 }
 
 LearningRateScaling scalingUnder(const Scenario& scenario, ArchitectureKind kind) {
-    const bool swaps = updatesOnArrival(kind) != updatesOnArrival(scenario.architecture.kind);
-    const bool isLinear = scenario.training.learningRateScaling == LearningRateScaling::Linear;
-    return swaps != isLinear ? LearningRateScaling::Linear : LearningRateScaling::None;
+    if (scenario.training.learningRateScaling == LearningRateScaling::Automatic)
+        return LearningRateScaling::Automatic;
+    return sumsGradients(scenario) != updatesOnArrival(kind) ? LearningRateScaling::Linear
+                                                             : LearningRateScaling::None;
 }
 
 } // namespace ringside

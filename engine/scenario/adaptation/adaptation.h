@@ -12,7 +12,7 @@ namespace ringside {
 /// How much of a scenario adapt() may change. Each scope includes the previous one.
 enum class AdaptationScope : std::uint8_t {
     Options, ///< only options that the architecture does not support
-    Comparison, ///< also what makes an epoch the same work: the global batch and the sample count
+    Comparison, ///< also what makes an epoch the same work: the global batch
     Full, ///< also the model and the cluster, so that the architecture shows its purpose
 };
 
@@ -30,13 +30,9 @@ enum class AdaptationReason : std::uint8_t {
     Microbatches,
     GlobalBatch,
     ComputeTime,
-    EqualSamples,
-    SampleBudget,
     UpdateSize,
     Quorum,
     SteadyState,
-    OnlyStragglersLate,
-    PipelinedTree,
     ActivationMemory,
     // Only in notes.
     OneLevel,
@@ -45,8 +41,6 @@ enum class AdaptationReason : std::uint8_t {
     UnequalUnits,
     OtherGlobalBatch,
     UnscaledCompute,
-    EpochInRounds,
-    StepsPerWorker,
     TooFewSteps,
     OtherSplit,
     Count

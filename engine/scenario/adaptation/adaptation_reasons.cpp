@@ -20,15 +20,10 @@ const char* reasonText(AdaptationReason reason) {
         "About twice as many micro-batches as stages keep the bubble small.",
         "This keeps the global batch as far as possible.",
         "The compute time is proportional to the batch size.",
-        "An epoch processes as many samples as in a synchronous run.",
-        "The workers share the samples, so that none is left to finish alone.",
         "An asynchronous server applies each gradient alone, where the others apply the mean. This "
         "gives a gradient the same weight in both.",
         "A quorum of all workers would wait for every straggler.",
         "A timing study needs this many steps to reach its steady state.",
-        "A worker then does not miss a round only because it received the last result slightly "
-        "later.",
-        "A tree needs several chunks, so that all its levels send at the same time.",
         "Sharding does not divide the activations, which are too large for a GPU without "
         "recomputation.",
         "Without at least two racks of two workers, a hierarchical allreduce is a plain ring.",
@@ -37,9 +32,6 @@ const char* reasonText(AdaptationReason reason) {
         "One layer holds most of the weights, so sharding saves little memory.",
         "The global batch differs from that of the original scenario, which changes the training.",
         "The batch size changed but its compute time did not, so a sample costs less or more.",
-        "An epoch counts rounds, so it processes fewer samples than a synchronous epoch if workers "
-        "are late.",
-        "Each worker has its own steps, so a straggler finishes alone and sets the epoch time.",
         "These steps are too few for the steady state, so the epoch time is inexact.",
         "These workers do not hold whole replicas of the usual size, so the model is split "
         "differently.",

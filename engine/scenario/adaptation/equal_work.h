@@ -1,19 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/scenario/scenario.h"
-
 #include <algorithm>
+#include <cstdint>
 #include <cstdlib>
 
 namespace ringside {
-
-/// The scenario with epochs that process as many samples as those of a synchronous run.
-inline Scenario withEqualSamples(Scenario scenario) {
-    if (isEager(scenario.architecture.kind))
-        scenario.training.epochBy = EpochBy::Samples;
-    return scenario;
-}
 
 /// Whether two sample counts differ enough that a comparison must say so. Runs with equal samples
 /// still differ by the gradients of their last round.

@@ -5,9 +5,9 @@
 #include "engine/scenario/adaptation/racks.h"
 #include "engine/scenario/architectures.h"
 #include "engine/scenario/cluster/compute_times.h"
-#include "engine/scenario/presets/workload_presets.h"
 #include "engine/scenario/schema/json_text.h"
 #include "engine/scenario/schema/scenario_json.h"
+#include "engine/scenario/schema/scenario_migration.h"
 #include "engine/scenario/schema/settings.h"
 #include "engine/scenario/schema/words.h"
 #include "engine/scenario/transformer/transformer.h"
@@ -28,7 +28,6 @@ namespace {
 constexpr const char* computePath = "cluster.compute";
 constexpr const char* deathPath = "architecture.on_death";
 constexpr const char* replicasPath = "architecture.data_parallel";
-constexpr const char* chunkPath = "architecture.piece_bytes";
 constexpr const char* recomputePath = "training.recompute";
 constexpr const char* scalingPath = "training.learning_rate_scaling";
 
@@ -66,6 +65,22 @@ ArchitectureKind savedKind(const nlohmann::json& word) {
     Scenario chosen;
     setting("architecture.kind")->set(chosen, word);
     return chosen.architecture.kind;
+}
+
+/// In version 1, an architecture's defaults were corrected whenever it was chosen.
+Scenario savedScenario(const nlohmann::json& saved, const char* key) {
+    const std::string text = jsonText(saved.at(key));
+    Scenario scenario = uncheckedScenario(text);
+    if (saved.at(key).value("ringside", scenarioVersion) == scenarioVersion)
+        return scenario;
+    const Scenario literal = scenarioFromSource(text, {.isLiteral = true}, false), defaults;
+    for (const char* path :
+        {"training.epoch_by", "architecture.quota", "architecture.activation_window"}) {
+        const bool isStated = saved.at("kept").get<PathSet>().count(path) > 0
+            || saved.at("edited").get<PathSet>().count(path) > 0;
+        copySetting(path, isStated ? literal : defaults, scenario);
+    }
+    return scenario;
 }
 
 int racksForWorkers(const ClusterSettings& cluster, bool needsTwoLevels) {
@@ -287,12 +302,6 @@ Adaptation ScenarioRequest::adapted() const {
     Scenario& adapted = result.scenario;
     if (const int size = replicaSize(); size > 0 && workersPerReplica(adapted) != size)
         result.notes.push_back(AdaptationReason::OtherSplit);
-    if (double& chunk = adapted.architecture.pieceBytes; m_architecture == ArchitectureKind::Tree
-        && m_origin.architecture.kind != m_architecture && !isEdited(chunkPath)
-        && chunk == ArchitectureSettings().pieceBytes && result.errors.empty()) {
-        chunk = treeChunkBytes(gradientBytes(adapted));
-        result.adjustments.push_back({chunkPath, AdaptationReason::PipelinedTree});
-    }
     // The origin decides, so that this does not change along a curve.
     if (shardsState(m_architecture) && adapted.training.recompute != Recompute::Full
         && !isEdited(recomputePath) && shardingNeedsRecomputation(m_origin)) {
@@ -431,7 +440,7 @@ ScenarioRequest ScenarioRequest::lastMlp() const {
         return ScenarioRequest(scenarioFromJson(builtInScenarios().front().text));
     ScenarioRequest trained = *this;
     for (const char* path : {"data.samples", "cluster.gradient_bytes", "cluster.gradient_bits",
-             "cluster.segment_bytes", chunkPath})
+             "cluster.segment_bytes", "architecture.piece_bytes"})
         copySetting(path, m_origin, trained.m_scenario);
     return hasMlp(trained.m_scenario) ? trained : reset();
 }
@@ -558,8 +567,8 @@ ScenarioRequest ScenarioRequest::migrated() const {
 ScenarioRequest ScenarioRequest::fromText(std::string_view text) {
     const nlohmann::json saved = parseUserJson(text);
     try {
-        ScenarioRequest request(uncheckedScenario(jsonText(saved.at("origin"))));
-        request.m_scenario = uncheckedScenario(jsonText(saved.at("scenario")));
+        ScenarioRequest request(savedScenario(saved, "origin"));
+        request.m_scenario = savedScenario(saved, "scenario");
         request.m_architecture = savedKind(saved.at("architecture"));
         saved.at("kept").get_to(request.m_kept);
         saved.at("edited").get_to(request.m_edited);
@@ -576,7 +585,7 @@ ScenarioRequest ScenarioRequest::fromText(std::string_view text) {
         request.m_globalBatch
             = std::max<std::int64_t>(0, saved.value("global_batch", std::int64_t{0}));
         if (saved.contains("loaded"))
-            request.m_loaded = uncheckedScenario(jsonText(saved.at("loaded")));
+            request.m_loaded = savedScenario(saved, "loaded");
         if (saved.contains("rates"))
             saved.at("rates").get_to(request.m_rates);
         if (const std::string mlp = saved.at("last_mlp"); !mlp.empty())

@@ -43,12 +43,7 @@ Scenario withSteadyState(Scenario scenario) {
     const Step period = localStepCount(scenario.architecture);
     if (isFederated(scenario.architecture))
         wanted = std::max(wanted, steadySteps(scenario) * period);
-    wanted = (wanted + period - 1) / period * period;
-    if (scenario.earlierRules
-        && hasLocalSteps(scenario.architecture.kind)) // an epoch ends a period
-        wanted = std::max(
-            *steps, std::min(wanted, stepsPerEpoch(scenario, scenario.data.samples.value_or(0))));
-    steps = wanted;
+    steps = (wanted + period - 1) / period * period;
     return scenario;
 }
 

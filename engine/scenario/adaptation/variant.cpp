@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/scenario/adaptation/variant.h"
 
-#include "engine/scenario/adaptation/equal_work.h"
 #include "engine/scenario/cluster/compute_times.h"
 #include "engine/scenario/code/python_code.h"
 #include "engine/scenario/code/script_trace.h"
@@ -24,7 +23,7 @@ ScenarioRequest withSplitOf(const Scenario& layout, const ScenarioRequest& base)
     for (const char* path :
         {"cluster.workers", "training.accumulation_steps", "training.recompute"})
         copySetting(path, layout, split);
-    if (own.training.learningRateScaling != LearningRateScaling::None) // it depends on the split
+    if (sumsGradients(own)) // it depends on the split
         for (const char* path : {"training.learning_rate", "training.learning_rate_scaling"})
             copySetting(path, layout, split);
     const ScenarioRequest request = base.withLayout(split).withGlobalBatch(globalBatch(own));
@@ -101,10 +100,7 @@ AdaptedVariants adaptVariants(
             && std::ranges::all_of(variant.paths, [&](const std::string& path) {
                    return whyWorkloadIgnores(current.scenario(), path).empty();
                });
-        Adaptation& adapted
-            = result.variants.emplace_back(variant.appliedTo(replays ? current : base).adapted());
-        if (!variant.origin && !variant.paths.contains("training.epoch_by"))
-            adapted.scenario = withEqualSamples(adapted.scenario);
+        result.variants.push_back(variant.appliedTo(replays ? current : base).adapted());
     }
     return result;
 }

@@ -27,7 +27,7 @@ struct AdaptedVariants {
     Adaptation shared;
 };
 
-/// The variants' scenarios, with the same model, cluster, global batch and samples per epoch unless
+/// The variants' scenarios, with the same model, cluster and global batch unless
 /// they change these themselves. The current scenario's faults and Python code are left out.
 AdaptedVariants adaptVariants(const ScenarioRequest& current, const std::vector<Variant>& variants);
 

@@ -59,12 +59,6 @@ const WorkloadPreset& workloadNamed(std::string_view id) {
     return presetNamed(workloadPresets(), id, "workload");
 }
 
-double treeChunkBytes(double gradientSize) {
-    constexpr double minChunks = 16, maxChunks = 128, minBytes = 1024;
-    return std::max(gradientSize / maxChunks,
-        std::clamp(gradientSize / minChunks, minBytes, ArchitectureSettings{}.pieceBytes));
-}
-
 Units equalUnits(int count) {
     Units units;
     units.listed.assign(static_cast<std::size_t>(count),
@@ -91,7 +85,7 @@ Scenario withWorkload(Scenario scenario, const WorkloadPreset& workload) {
     scenario.architecture.buckets = {.equal = workload.parts};
     scenario.architecture.bucketBytes.reset();
     scenario.architecture.units = equalUnits(workload.parts);
-    scenario.architecture.pieceBytes = treeChunkBytes(float32Bytes(workload));
+    scenario.architecture.pieceBytes.reset();
     return scenario;
 }
 

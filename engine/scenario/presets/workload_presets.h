@@ -35,8 +35,6 @@ const WorkloadPreset* workloadPresetOf(const Scenario& scenario);
 /// The built-in scenario of the same name: the workload on 64 GPUs.
 Scenario workloadScenario(const WorkloadPreset& workload);
 
-/// A chunk size that fills the trees' pipelines, with few enough messages to simulate.
-double treeChunkBytes(double gradientSize);
 /// `count` units with equal shares of the weights and the compute time.
 Units equalUnits(int count);
 

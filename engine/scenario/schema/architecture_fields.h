@@ -274,7 +274,8 @@ inline constexpr auto fieldTable<ArchitectureSettings> = std::tuple{
     Field{"activation_window", &ArchitectureSettings::activationWindow, "Activation window",
         "Workers receive a round's result at slightly different times. With this setting, a worker "
         "that started later may finish its gradient before it joins the next round. The "
-        "window's length follows from the links."}
+        "window's length follows from the links. If not set, it is on unless all compute times are "
+        "random or measured."}
         .with(when::eager),
     Field{"barrier_each_round", &ArchitectureSettings::barrierEachRound, "Barrier after each round",
         "All workers synchronize at a barrier after each round."}
@@ -326,7 +327,7 @@ inline constexpr auto fieldTable<ArchitectureSettings> = std::tuple{
         .with(when::psAsync),
     Field{"piece_bytes", &ArchitectureSettings::pieceBytes, "Chunk",
         "Chunk size of the tree allreduce. Small chunks pipeline better; large chunks need fewer "
-        "messages.",
+        "messages. If not set, a gradient has 16 chunks of 1 to 32 KiB, or up to 128 larger ones.",
         {1024, 1e12, Unit::Bytes}}
         .with(when::tree),
     Field{"period", &ArchitectureSettings::period, "Local steps",

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/scenario/earlier_rules.h"
 #include "engine/scenario/schema/cluster_fields.h"
 
 namespace ringside {
@@ -54,10 +53,6 @@ inline constexpr Condition<Scenario> recomputedMlp{
         return !transformer.of(scenario) && scenario.training.recompute == Recompute::Full;
     },
     "Applies only when an MLP recomputes its activations."};
-inline constexpr Condition<Scenario> rulesDiffer{
-    dependsOnEarlierRules, "Earlier releases treated this scenario in the same way."};
-inline constexpr Condition<Scenario> sendsDiffer{
-    dependsOnAwaitedSends, "Earlier releases treated this scenario in the same way."};
 inline constexpr Condition<PlannedFault> slowing{
     [](const PlannedFault& fault) { return fault.action == FaultAction::Slow; }};
 inline constexpr Condition<PlannedFault> ofLink{[](const PlannedFault& fault) {
@@ -242,18 +237,19 @@ inline constexpr auto fieldTable<TrainingSettings> = std::tuple{
         {1, 1e7, Unit::Steps}}
         .affects(Effect::Both),
     Field{"learning_rate", &TrainingSettings::learningRate, "Learning rate",
-        "Step size of the optimizer, applied to the mean gradient.", positive(1000)},
+        "Step size of the optimizer, applied to the mean gradient. If omitted, it suits the "
+        "optimizer: 0.03 with momentum 0.9, and 0.001 with Adam.",
+        positive(1000)},
     Field{"learning_rate_scaling", &TrainingSettings::learningRateScaling, "Learning rate scaling",
-        "Use the learning rate as given, or multiply it by the number of replicas (linear "
-        "scaling). An asynchronous server applies each gradient alone, and there linear divides "
-        "the rate by the workers."},
+        "With auto, a gradient has the same weight under every architecture. Linear multiplies the "
+        "rate by the number of replicas. An asynchronous server applies each gradient alone, so "
+        "there auto and linear divide the rate by the workers, and none does not."},
     Field{"learning_rate_schedule", &TrainingSettings::learningRateSchedule,
         "Learning rate schedule",
         "After the warm-up, the learning rate stays constant or follows half a cosine down to 0 at "
         "the end of the run."},
     Field{"optimizer", &TrainingSettings::optimizer, "Optimizer",
-        "SGD, Adam or AdamW, as PyTorch defines them. Adam usually needs a learning rate near "
-        "0.001."},
+        "SGD, Adam or AdamW, as PyTorch defines them."},
     Field{"adam_beta1", &TrainingSettings::adamBeta1, "Adam beta 1",
         "Decay rate of Adam's running average of the gradient.", fraction}
         .with(when::adam),
@@ -346,15 +342,6 @@ inline constexpr auto fieldTable<Scenario> = std::tuple{
         "Faults to inject into nodes or links at a given step or time."},
     Field{"changes", &Scenario::changes, "Planned changes",
         "Settings to change during the run, each at a given time."},
-    Field{"earlier_rules", &Scenario::earlierRules, "Rules of earlier releases",
-        "Keeps the results of stored runs and sweeps: local SGD also averages at the end of each "
-        "epoch, receivers ignore the send order, and a transformer's ZeRO stages 2 and 3 always "
-        "overlap."}
-        .with(when::rulesDiffer),
-    Field{"unawaited_sends", &Scenario::unawaitedSends, "Steps do not wait for their sends",
-        "Keeps the results of stored runs and sweeps: with overlap, a worker of a ring or of peer "
-        "to peer begins its next step before its messages have left."}
-        .with(when::sendsDiffer),
 };
 
 } // namespace ringside

@@ -114,7 +114,7 @@ template <typename Value>
 void ObjectReader::read(std::string_view name, std::optional<Value>& out) {
     out.reset();
     const nlohmann::json* value = take(name);
-    if (value && value->is_number())
+    if (value && (std::is_same_v<Value, bool> ? !value->is_null() : value->is_number()))
         read(name, out.emplace());
     else if (value && !value->is_null())
         fault(name, phrase("must be a number or null, got %1", {typeName(*value)}));

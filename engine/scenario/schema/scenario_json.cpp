@@ -4,10 +4,10 @@
 #include "engine/base/file_text.h"
 #include "engine/base/input_guard.h"
 #include "engine/base/text_encoding.h"
+#include "engine/scenario/adaptation/learning_rates.h"
 #include "engine/scenario/architectures.h"
 #include "engine/scenario/code/python_code.h"
 #include "engine/scenario/code/script_trace_json.h"
-#include "engine/scenario/earlier_rules.h"
 #include "engine/scenario/presets/cluster_links.h"
 #include "engine/scenario/presets/model_config.h"
 #include "engine/scenario/schema/data_path.h"
@@ -15,10 +15,12 @@
 #include "engine/scenario/schema/gpu_json.h"
 #include "engine/scenario/schema/json_text.h"
 #include "engine/scenario/schema/recorded_scenario.h"
+#include "engine/scenario/schema/scenario_migration.h"
 #include "engine/scenario/schema/table_like_text.h"
 #include "engine/scenario/schema/typed_values.h"
 #include "engine/scenario/transformer/transformer.h"
 #include "engine/scenario/validation/validate.h"
+#include "engine/scenario/workload.h"
 
 #include <algorithm>
 #include <span>
@@ -28,27 +30,6 @@ namespace ringside {
 using nlohmann::json;
 
 namespace {
-
-/// Fields of former versions, and what they usually say.
-const std::vector<std::pair<json::json_pointer, json>>& formerFields() {
-    static const std::vector<std::pair<json::json_pointer, json>> fields{
-        {json::json_pointer("/cluster/time_dilation"), "auto"}};
-    return fields;
-}
-
-/// Takes out such fields; gives the paths of those that said something else than usual.
-FieldPaths leaveOutFormer(json& scenario) {
-    FieldPaths paths;
-    for (const auto& [field, usual] : formerFields()) {
-        if (!scenario.contains(field))
-            continue;
-        const std::string name = field.back(), part = field.parent_pointer().back();
-        if (scenario[field] != usual)
-            paths.push_back(part + '.' + name);
-        scenario[part].erase(name);
-    }
-    return paths;
-}
 
 json::json_pointer pointerTo(std::string_view path) {
     std::string text = '/' + std::string(path);
@@ -101,7 +82,8 @@ Scenario withoutSingleGpuNodes(const Scenario& scenario) {
 }
 
 Scenario readScenario(
-    std::string_view text, bool recorded, FieldPaths* leftOut, bool checked = true) {
+    std::string_view text, ScenarioSource source, FieldPaths* leftOut, bool checked = true) {
+    const bool recorded = source.isRecorded;
     std::vector<Fault> faults;
     json value = parseUserJson(text, &faults);
     if (isModelConfig(value))
@@ -111,11 +93,11 @@ Scenario readScenario(
     normalizeValue(value, "", faults);
     expandGpuPreset(value, faults);
     const auto explained = std::ssize(faults);
-    const FieldPaths former = leaveOutFormer(value);
+    const FieldPaths former = migrateScenario(value, source);
     if (leftOut)
         leftOut->insert(leftOut->end(), former.begin(), former.end());
     ObjectReader reader(value, "", faults);
-    reader.only("ringside", 1);
+    reader.only("ringside", scenarioVersion);
     readFields(reader, scenario);
     reader.finish();
     // A value with a wrong unit is still a string, which needs no second error.
@@ -132,6 +114,9 @@ Scenario readScenario(
         && !value.contains(pointerTo("architecture.zero_stage")))
         scenario.architecture.zeroStage = 0;
     scenario = withTransformerDefaults(std::move(scenario));
+    if (!value.contains(pointerTo("training.learning_rate")) && faults.empty()
+        && supports(scenario, Capability::Training))
+        scenario.training.learningRate = usualLearningRate(scenario, {});
     // A field that could not be read holds its default now; comparing fields with it would mislead.
     if (checked && !recorded)
         scenario = withoutSingleGpuNodes(scenario);
@@ -147,9 +132,7 @@ Scenario readScenario(
             faults.push_back(fault);
     if (!faults.empty())
         throw ScenarioError(faults);
-    if (recorded && !value.contains("unawaited_sends"))
-        scenario.unawaitedSends = dependsOnAwaitedSends(scenario);
-    return recorded && !value.contains("earlier_rules") ? withEarlierRules(scenario) : scenario;
+    return scenario;
 }
 
 /// The text itself, or the scenario that a run as a web page carries (views/page/page_writer.h).
@@ -170,7 +153,7 @@ Scenario readScenarioFile(const std::string& path, FieldPaths* formerFields, boo
     const std::string_view embedded = scenarioIn(text);
     const bool isPage = embedded.size() < text.size(); // a page repeats a recorded run
     try {
-        Scenario scenario = readScenario(embedded, isPage, formerFields, checked);
+        Scenario scenario = readScenario(embedded, {.isRecorded = isPage}, formerFields, checked);
         locateData(scenario.data, path);
         return scenario;
     } catch (const ScenarioError&) {
@@ -186,11 +169,15 @@ Scenario readScenarioFile(const std::string& path, FieldPaths* formerFields, boo
 } // namespace
 
 Scenario scenarioFromJson(std::string_view text, FieldPaths* formerFields) {
-    return readScenario(text, false, formerFields);
+    return readScenario(text, {}, formerFields);
 }
 
 Scenario scenarioOfRecord(std::string_view text) {
-    return readScenario(text, true, nullptr);
+    return readScenario(text, {.isRecorded = true}, nullptr);
+}
+
+Scenario scenarioFromSource(std::string_view text, ScenarioSource source, bool checked) {
+    return readScenario(text, source, nullptr, checked);
 }
 
 Scenario scenarioFromFile(const std::string& path, FieldPaths* formerFields) {
@@ -198,7 +185,7 @@ Scenario scenarioFromFile(const std::string& path, FieldPaths* formerFields) {
 }
 
 Scenario uncheckedScenario(std::string_view text, FieldPaths* formerFields) {
-    return readScenario(text, false, formerFields, false);
+    return readScenario(text, {}, formerFields, false);
 }
 
 Scenario uncheckedScenarioFile(const std::string& path, FieldPaths* formerFields) {
@@ -213,7 +200,7 @@ Scenario checkedScenario(Scenario scenario) {
 }
 
 Json scenarioToJson(const Scenario& scenario) {
-    Json out{{"ringside", 1}};
+    Json out{{"ringside", scenarioVersion}};
     out.update(jsonOf(scenario));
     if (const auto& code = scenario.python)
         out["python"] = {{"file_name", code->fileName}, {"source", code->source}};

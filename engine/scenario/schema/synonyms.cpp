@@ -98,6 +98,7 @@ constexpr Synonyms synonymTable[]{
     {"architecture.schedule", "1f1b", "pipedream-flush Schedule1F1B"},
     {"architecture.schedule", "interleaved", "interleaved-1f1b ScheduleInterleaved1F1B"},
     {"architecture.schedule", "zb-h1", "zero-bubble zb zb1p ScheduleInterleavedZeroBubble"},
+    {"training.learning_rate_scaling", "auto", "automatic default"},
     {"training.learning_rate_schedule", "cosine", "cosine_annealing CosineAnnealingLR"},
     {"training.recompute", "full", "true yes on"},
     {"model.transformer.precision", "fp32", "float32 tf32"},

@@ -210,6 +210,8 @@ void normalizeScalar(
     if (field.type == SettingType::Switch) {
         if (const auto on = parseSwitch(scalarText(value)))
             value = *on;
+        else if (field.optional)
+            normalizeAbsent(value, field, path, errors);
         return;
     }
     if (field.type == SettingType::Word) {

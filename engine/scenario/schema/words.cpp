@@ -40,7 +40,7 @@ constexpr Word<Initialisation> initialisationWords[]{{"he", Initialisation::He},
 constexpr Word<DataSource> sourceWords[]{{"fashion-mini", DataSource::FashionMini},
     {"fashion-mnist", DataSource::FashionMnist}, {"idx", DataSource::Idx}, {"csv", DataSource::Csv},
     {"hyperplane", DataSource::Hyperplane}, {"spiral", DataSource::Spiral}};
-constexpr Word<LearningRateScaling> scalingWords[]{
+constexpr Word<LearningRateScaling> scalingWords[]{{"auto", LearningRateScaling::Automatic},
     {"none", LearningRateScaling::None}, {"linear", LearningRateScaling::Linear}};
 constexpr Word<EpochBy> epochByWords[]{{"rounds", EpochBy::Rounds}, {"samples", EpochBy::Samples}};
 constexpr Word<Placement> placementWords[]{

@@ -4,7 +4,6 @@
 #include "engine/scenario/architectures.h"
 #include "engine/scenario/cluster/allreduce_table.h"
 #include "engine/scenario/cluster/stragglers.h"
-#include "engine/scenario/earlier_rules.h"
 #include "engine/scenario/partition/buckets.h"
 #include "engine/scenario/partition/parallel_grid.h"
 #include "engine/scenario/presets/gpus.h"
@@ -194,8 +193,6 @@ void UnusedSettings::addFile(const Scenario& written) {
     withLinks.cluster.allreduceTable.reset();
     // A workload describes its parts for every architecture.
     const auto isWorkloadPart = [&](const Setting& field) {
-        if (field.path == "earlier_rules" || field.path == "unawaited_sends")
-            return true; // of a stored sweep, for the configurations where it matters
         if (written.cluster.gpu && isWithinField(field.path, "cluster.between_racks"))
             return true; // a GPU comes with a network
         if (!supports(written, Capability::Reconfiguration)) // see scriptScenario()
@@ -248,15 +245,6 @@ void UnusedSettings::check(const Scenario& scenario, const ScenarioUse& use) {
         m_caveats.insert(
             "Stragglers of the kind video_like, or with a factor below 1, have no effect. Without "
             "emulation, a worker cannot compute faster than its machine.");
-    if (scenario.earlierRules && dependsOnEarlierRules(scenario)
-        && !m_assigned.contains("earlier_rules"))
-        m_caveats.insert("This scenario keeps the rules of the release that stored it. For today's "
-                         "rules, set earlier_rules=false.");
-    if (scenario.unawaitedSends && dependsOnAwaitedSends(scenario)
-        && !m_assigned.contains("unawaited_sends"))
-        m_caveats.insert(
-            "This scenario's steps do not wait for their sends, as in the release that "
-            "stored it. For today's rule, set unawaited_sends=false.");
     if (endsDuringWarmup(scenario))
         m_caveats.insert("training.warmup_epochs is longer than the run, so the full learning rate "
                          "is never reached.");

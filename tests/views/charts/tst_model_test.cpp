@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // What Measure runs, and what it concludes from its points.
 #include "engine/answer/recorded_points.h"
-#include "engine/scenario/earlier_rules.h"
 #include "engine/scenario/sample_count.h"
 #include "engine/scenario/schema/recorded_scenario.h"
 #include "engine/scenario/schema/scenario_json.h"
@@ -226,15 +225,6 @@ private slots:
             return simulatedSteps(scenario, assumedSampleCount(scenario)).epochSeconds;
         };
         QVERIFY(std::abs(seconds(overlapped) / seconds(blocking) - 1) < 1e-3);
-        for (const char* buckets : {"architecture.buckets=1", "architecture.buckets=2"}) {
-            const Scenario equal = withSettings(overlapped, {"cluster.stragglers=[]", buckets});
-            QVERIFY(!dependsOnAwaitedSends(equal));
-            QCOMPARE(seconds(withSetting(equal, "unawaited_sends=true")), seconds(equal));
-        }
-        nlohmann::ordered_json stored = scenarioToJson(overlapped);
-        stored.erase("unawaited_sends");
-        if (kind == "p2p") // 25 steps of the straggler's 80 ms
-            QVERIFY(std::abs(seconds(scenarioOfRecord(stored.dump())) / 2 - 1) < 0.01);
     }
 
     /// Otherwise they must be recorded again; see tests/bench/shaped_links.py.

@@ -215,8 +215,6 @@ private slots:
             return Replay(scenario, 10).frames[1].nodes[0].track.value_or(StepTrack()).cells;
         };
         QCOMPARE(cells(), 3);
-        scenario.earlierRules = true;
-        QCOMPARE(cells(), 2);
     }
 
     void aBusyServerLinkIsNotBlamedOnTheStraggler() {

@@ -89,9 +89,7 @@ SliceIndex::SliceIndex(const RoundSlice& slice, const Scenario& scenario)
     , units(stepsOverlap(scenario.architecture) ? static_cast<int>(unitsOf(scenario).size()) : 0)
     , secondsPerByte(scenario.cluster.emulate ? 8 / scenario.cluster.bandwidthBitsPerS : 0)
     , period(localStepCount(scenario.architecture))
-    , horizon(std::max<Step>(1,
-          (scenario.earlierRules ? stepsPerEpoch : totalSteps)(
-              scenario, assumedSampleCount(scenario))))
+    , horizon(std::max<Step>(1, totalSteps(scenario, assumedSampleCount(scenario))))
     , pushes(isGradientPush(scenario.architecture))
     , workers(scenario.cluster.workers)
     , servers(serverCount(scenario))

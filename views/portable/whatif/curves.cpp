@@ -281,8 +281,7 @@ void CurveBuilder::name() {
     const bool variesOption = axis == Slider::Servers || axis == Slider::Quorum;
     const ResultNames names = nameResults(scenarios,
         {.style = variesOption ? NameStyle::Full : NameStyle::Brief,
-            .ignored = {infoOf(axis).path, "training.batch", "cluster.compute", "training.steps",
-                "architecture.piece_bytes"}});
+            .ignored = {infoOf(axis).path, "training.batch", "cluster.compute", "training.steps"}});
     const bool hasOneKind = std::ranges::all_of(
         curves, [&own](const Curve& curve) { return curve.rival.kind == own.architecture.kind; });
     const bool variesNetwork = axis == Slider::Bandwidth || axis == Slider::Latency;

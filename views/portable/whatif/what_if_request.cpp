@@ -208,8 +208,7 @@ void WhatIfRequest::setGradientBytes(Scenario& scenario, double bytes) const {
     cluster.gradientBytes
         = isOriginal ? start.cluster.gradientBytes : bytes * 32 / cluster.gradientBits;
     cluster.segmentBytes = isOriginal ? start.cluster.segmentBytes : std::nullopt;
-    scenario.architecture.pieceBytes
-        = isOriginal ? start.architecture.pieceBytes : treeChunkBytes(bytes);
+    scenario.architecture.pieceBytes = isOriginal ? start.architecture.pieceBytes : std::nullopt;
 }
 
 /// Stragglers of other kinds stay.

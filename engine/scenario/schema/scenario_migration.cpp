@@ -1,0 +1,92 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/scenario/schema/scenario_migration.h"
+
+#include "engine/scenario/architectures.h"
+#include "engine/scenario/schema/json_text.h"
+#include "engine/scenario/schema/settings.h"
+
+#include <algorithm>
+
+namespace ringside {
+
+namespace {
+
+struct FormerValue {
+    std::string path;
+    nlohmann::json value;
+
+    nlohmann::json::json_pointer pointer() const {
+        std::string text = '/' + path;
+        std::ranges::replace(text, '.', '/');
+        return nlohmann::json::json_pointer(text);
+    }
+    bool isStatedIn(const nlohmann::json& scenario) const {
+        return scenario.contains(pointer()) && scenario[pointer()] == value;
+    }
+    void eraseFrom(nlohmann::json& scenario) const {
+        scenario[pointer().parent_pointer()].erase(pointer().back());
+    }
+};
+
+/// With the value that asks for nothing retired.
+const std::vector<FormerValue>& retiredFields() {
+    static const std::vector<FormerValue> fields{
+        {"cluster.time_dilation", "auto"}, {"earlier_rules", false}, {"unawaited_sends", false}};
+    return fields;
+}
+
+struct FormerDefault : FormerValue {
+    bool (*isUsedBy)(ArchitectureKind);
+};
+
+/// The defaults of version 1 that differ today.
+const std::vector<FormerDefault>& formerDefaults() {
+    static const std::vector<FormerDefault> defaults{{{"training.epoch_by", "rounds"}, isEager},
+        {{"architecture.activation_window", false}, isEager},
+        {{"architecture.quota", "per_worker"}, updatesOnArrival},
+        {{"training.learning_rate_scaling", "none"}, updatesOnArrival},
+        {{"architecture.piece_bytes", 32768},
+            [](ArchitectureKind kind) { return topologyOf(kind) == Topology::Trees; }}};
+    return defaults;
+}
+
+ArchitectureKind statedKind(const nlohmann::json& scenario) {
+    Scenario stated;
+    if (const nlohmann::json::json_pointer kind("/architecture/kind"); scenario.contains(kind))
+        setting("architecture.kind")->set(stated, scenario[kind]);
+    return stated.architecture.kind;
+}
+
+void migrateVersion1(nlohmann::json& scenario, ScenarioSource source) {
+    const ArchitectureKind kind = statedKind(scenario);
+    for (const FormerDefault& former : formerDefaults()) {
+        const auto section = former.pointer().parent_pointer();
+        if (source.isRecorded && scenario.contains(section) && scenario[section].is_object())
+            scenario[section].emplace(former.pointer().back(), former.value);
+        if (!source.isLiteral && !former.isUsedBy(kind) && former.isStatedIn(scenario))
+            former.eraseFrom(scenario);
+    }
+    // Before this key existed, a run without emulation slowed no worker.
+    if (source.isRecorded && !scenario.contains("earlier_rules")
+        && FormerValue{"cluster.emulate", false}.isStatedIn(scenario))
+        scenario["cluster"].erase("stragglers");
+    scenario["ringside"] = scenarioVersion;
+}
+
+} // namespace
+
+FieldPaths migrateScenario(nlohmann::json& scenario, ScenarioSource source) {
+    if (FormerValue{"ringside", 1}.isStatedIn(scenario))
+        migrateVersion1(scenario, source);
+    FieldPaths paths;
+    for (const FormerValue& retired : retiredFields()) {
+        if (!scenario.contains(retired.pointer()))
+            continue;
+        if (!retired.isStatedIn(scenario))
+            paths.push_back(retired.path);
+        retired.eraseFrom(scenario);
+    }
+    return paths;
+}
+
+} // namespace ringside
