@@ -27,7 +27,8 @@ install(FILES ${icons}/application-x-ringside-run.svg DESTINATION ${hicolor}/sca
 foreach(size 48 128 256)
   install(FILES ${icons}/ringside-${size}.png DESTINATION ${hicolor}/${size}x${size}/apps RENAME ${application}.png)
 endforeach()
-install(FILES linux/copyright ${CMAKE_CURRENT_BINARY_DIR}/changelog.gz DESTINATION ${CMAKE_INSTALL_DATADIR}/doc/ringside)
+install(FILES linux/copyright ${CMAKE_CURRENT_BINARY_DIR}/changelog.gz ${PROJECT_SOURCE_DIR}/CHANGELOG.md
+  DESTINATION ${CMAKE_INSTALL_DATADIR}/doc/ringside)
 install(FILES linux/apparmor/ringside DESTINATION ${CMAKE_INSTALL_DATADIR}/ringside/apparmor)
 
 set(CPACK_GENERATOR DEB)

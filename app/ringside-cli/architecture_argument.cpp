@@ -3,16 +3,11 @@
 
 #include "app/ringside-cli/commands.h"
 #include "app/ringside-cli/messages.h"
-#include "app/ringside-cli/transformer_output.h"
 #include "engine/catalog/architecture_words.h"
 #include "engine/compare/scenario_differences.h"
-#include "engine/scenario/adaptation/adaptation_draft.h"
 #include "engine/scenario/architectures.h"
-#include "engine/scenario/cluster/compute_times.h"
 #include "engine/scenario/schema/nearest_name.h"
 #include "engine/scenario/schema/scenario_json.h"
-#include "engine/scenario/schema/typed_values.h"
-#include "engine/scenario/validation/split_validation.h"
 #include "engine/scenario/workload.h"
 
 namespace ringside {
@@ -37,34 +32,36 @@ void printAdaptation(const Scenario& before, const Adaptation& adaptation) {
         say(std::string("note: ") + reasonText(note));
 }
 
-void noteUnscaledBatch(const Scenario& before, const Scenario& after) {
-    if (after.training.batch != before.training.batch
-        && after.cluster.compute == before.cluster.compute && hasFixedTimePerBatch(after))
-        say(std::string("note: ") + reasonText(AdaptationReason::UnscaledCompute));
-}
-
-/// Names --architecture in the refusal if that would make the scenario valid.
-Scenario strictly(
-    const Scenario& scenario, ArchitectureKind own, const std::vector<std::string>& assignments) {
-    try {
-        return checkedScenario(scenario);
-    } catch (const ScenarioError& error) {
-        const ArchitectureKind kind = scenario.architecture.kind;
-        Scenario base = scenario;
-        base.architecture.kind = own;
-        if (!supports(scenario, Capability::Reconfiguration)
-            || !adapt(base, kind, {.required = assignedPaths(assignments)}).errors.empty())
-            throw;
-        std::vector<Fault> errors = error.faults();
-        errors.back().sentence = sentence(errors.back().sentence) + " To adapt the scenario, use "
-            + "--architecture " + std::string(wordOf(kind))
-            + (assigns(assignments, "architecture.kind") ? " instead of --set architecture.kind"
-                                                         : "");
-        throw ScenarioError(std::move(errors));
-    }
+/// Refuses --set architecture.kind where only --architecture gives the architecture what it needs.
+void requireFit(const ScenarioRequest& start, TypedEdit edit, const Scenario& before,
+    ArchitectureKind wanted, const Adaptation& result) {
+    const std::string path = misfittingField(start, edit, before, result);
+    edit.kept.clear();
+    if (path.empty() || !withTypedEdit(start, edit).adapted().errors.empty())
+        return;
+    const std::string kind(wordOf(wanted));
+    throw ScenarioError(path,
+        kind + " needs other " + (path == "model.layers" ? "layers" : "racks or nodes")
+            + " than this scenario has. To adapt the scenario, use --architecture " + kind
+            + " instead of --set architecture.kind");
 }
 
 } // namespace
+
+std::string misfittingField(const ScenarioRequest& start, TypedEdit edit, const Scenario& before,
+    const Adaptation& result) {
+    const Scenario& adapted = result.scenario;
+    const ArchitectureKind kind = adapted.architecture.kind;
+    if (!haveSameRacks(before, adapted))
+        return before.cluster.gpusPerNode ? "cluster.gpus_per_node" : "cluster.racks";
+    if (kind == start.architecture() || !splitsModel(kind) || adapted.model.transformer)
+        return {};
+    edit.kept.erase("model.layers");
+    const Scenario chosen = withTypedEdit(start, edit).adapted().scenario;
+    const bool isSplitAlike = result.errors.empty()
+        && chosen.architecture.dataParallel == adapted.architecture.dataParallel;
+    return chosen.model.layers == adapted.model.layers || isSplitAlike ? "" : "model.layers";
+}
 
 ArchitectureKind architectureOfArgument(const std::string& word) {
     if (const Architecture* row = architectureNamed(word))
@@ -79,78 +76,66 @@ ArchitectureKind architectureOfArgument(const std::string& word) {
                               : "the closest match is \"" + likely + '"'));
 }
 
-PathSet assignedPaths(const std::vector<std::string>& assignments) {
-    PathSet paths;
-    for (const std::string& assignment : assignments)
-        if (const std::size_t equals = assignment.find('='); equals != std::string::npos)
-            paths.insert(
-                typedSetting(assignment.substr(0, equals), assignment.substr(equals + 1)).path);
-    return paths;
-}
-
 bool assigns(const std::vector<std::string>& assignments, std::string_view path) {
     return assignedPaths(assignments).contains(path);
 }
 
-bool dependsOnWorkerCount(const Scenario& scenario, ArchitectureKind kind) {
-    return supports(scenario, Capability::GpuCosts)
-        || (!spansRacks(kind) && scenario.cluster.gpusPerNode > 1);
-}
-
 void ArchitectureArgument::addTo(CLI::App& command) {
     addValue(command, "--architecture", m_kind,
-        "Use this architecture and adapt the scenario to it: layers, racks, batch and the meaning "
-        "of an epoch. Values from --set are kept. Adjustments go to standard error",
+        "Use this architecture, with the layers and racks that it needs. Values from --set are "
+        "kept. Adjustments go to standard error",
         "KIND");
+    command.add_flag("--no-adapt", m_isLiteral,
+        "Take the fields of --set and --vary literally. By default, other fields follow them as in "
+        "the GUI, as the compute time follows the batch");
 }
 
 std::optional<ArchitectureKind> ArchitectureArgument::kind() const {
     return m_kind.empty() ? std::nullopt : std::optional(architectureOfArgument(m_kind));
 }
 
-Scenario ArchitectureArgument::appliedTo(const Scenario& scenario,
-    const std::vector<std::string>& assignments, PathSet kept, bool quiet) const {
-    std::optional<ArchitectureKind> chosen = kind();
-    if (chosen && *chosen != scenario.architecture.kind)
-        requireCapability(scenario, Capability::Reconfiguration, "--architecture");
-    Scenario own = withAssignments(scenario, assignments);
-    // A transformer's split follows the number of workers, unless the user has set it too.
-    if (!chosen && supports(own, Capability::GpuCosts) && own.architecture == scenario.architecture
-        && own.cluster.workers != scenario.cluster.workers && !hasValidSplit(own))
-        chosen = own.architecture.kind;
-    if (!chosen) {
-        own = strictly(own, scenario.architecture.kind, assignments);
-        if (!quiet && !namesPath(assignedPaths(assignments), "cluster.compute"))
-            noteUnscaledBatch(scenario, own);
-        if (!quiet && supports(own, Capability::GpuCosts) && splitsModel(own.architecture.kind)
-            && own.architecture == scenario.architecture
-            && own.cluster.workers != scenario.cluster.workers)
-            say("note: the number of replicas stays, so the layout is " + layoutName(gridOf(own))
-                + " (data x pipeline x tensor); --set dp=N changes it.");
-        return own;
-    }
-    if (assigns(assignments, "architecture.kind") && own.architecture.kind != *chosen)
+ArchitectureArgument ArchitectureArgument::literal() const {
+    ArchitectureArgument arguments = *this;
+    arguments.m_isLiteral = true;
+    return arguments;
+}
+
+EditedScenario ArchitectureArgument::appliedTo(const ScenarioRequest& start,
+    const std::vector<std::string>& assignments, const PathSet& kept, bool quiet) const {
+    const Scenario& given = start.scenario();
+    const ArchitectureKind own = given.architecture.kind;
+    const std::optional<ArchitectureKind> chosen = kind();
+    Scenario literal = withAssignments(given, assignments);
+    if (chosen && assigns(assignments, "architecture.kind") && literal.architecture.kind != *chosen)
         throw ScenarioError(
             "--architecture", "contradicts --set architecture.kind; use one of the two");
-    own.architecture.kind = scenario.architecture.kind;
-    kept.merge(assignedPaths(assignments));
-    if (own.training.learningRateScaling == LearningRateScaling::Linear)
-        kept.erase("training.learning_rate_scaling"); // its meaning stays; see scalingUnder()
-    const Adaptation adaptation = adapt(own, *chosen, {.required = kept, .base = &scenario});
+    if (chosen && *chosen != own)
+        requireCapability(given, Capability::Reconfiguration, "--architecture");
+    // Without a choice, nothing repairs a scenario whose fields contradict each other.
+    if (!chosen
+        && (m_isLiteral || !supports(given, Capability::Reconfiguration)
+            || !validate(given).empty())) {
+        literal = checkedScenario(literal);
+        return {literal, ScenarioRequest::exactly(literal), literal};
+    }
+    literal.architecture.kind = chosen.value_or(literal.architecture.kind);
+    TypedEdit edit{assignments, own, kept};
+    EditedScenario edited{.request = withTypedEdit(start, edit)};
+    edited.beforeChoice = edited.request.adapted().scenario;
+    if (edit.architecture = literal.architecture.kind; edit.architecture != own) {
+        if (!chosen)
+            edit.kept.insert({"model.layers", "cluster.between_racks"});
+        edited.request = withTypedEdit(start, edit);
+    }
+    const Adaptation adaptation = adaptationAgainst(literal, edited.request);
+    if (!chosen && edit.architecture != own)
+        requireFit(start, edit, edited.beforeChoice, literal.architecture.kind, adaptation);
     if (!adaptation.errors.empty())
         throw ScenarioError(adaptation.errors);
-    const Scenario adapted = checkedScenario(adaptation.scenario);
-    if (quiet && kind())
-        return adapted;
-    if (!namesPath(kept, "cluster.compute")
-        && std::ranges::count(adaptation.notes, AdaptationReason::UnscaledCompute) == 0)
-        noteUnscaledBatch(scenario, adapted);
-    if (kind())
-        printAdaptation(own, adaptation);
-    else
-        say("adjusted the scenario's own split to " + layoutName(gridOf(adapted))
-            + " (data x pipeline x tensor).");
-    return adapted;
+    edited.scenario = checkedScenario(adaptation.scenario);
+    if (!quiet)
+        printAdaptation(literal, adaptation);
+    return edited;
 }
 
 } // namespace ringside

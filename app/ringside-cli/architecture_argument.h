@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/scenario/adaptation/adaptation.h"
+#include "engine/scenario/adaptation/typed_edit.h"
 
 #include <optional>
 #include <string>
@@ -16,27 +16,37 @@ namespace ringside {
 /// Throws ScenarioError, with the closest name, if there is no such architecture.
 ArchitectureKind architectureOfArgument(const std::string& word);
 
-/// Whether an adaptation for one worker count does not suit others: a transformer's split, and the
-/// flat network that replaces several multi-GPU nodes.
-bool dependsOnWorkerCount(const Scenario&, ArchitectureKind);
+/// The path of the layers or racks that keep the edit's architecture from running on them, or
+/// empty. `result` is that of the edit, and `before` that without its architecture.
+std::string misfittingField(
+    const ScenarioRequest& start, TypedEdit edit, const Scenario& before, const Adaptation& result);
 
-/// --architecture, and --set beside it.
+struct EditedScenario {
+    Scenario scenario;
+    ScenarioRequest request; ///< whose adaptation it is
+    Scenario beforeChoice; ///< with the typed values, under the original architecture
+};
+
+/// --architecture and --no-adapt, and --set beside them.
 class ArchitectureArgument {
 public:
     void addTo(CLI::App& command);
     std::optional<ArchitectureKind> kind() const;
+    bool isLiteral() const { return m_isLiteral; }
+    /// The same arguments with --no-adapt.
+    ArchitectureArgument literal() const;
 
-    /// Applies the assignments to a scenario whose fields may contradict each other. With the
-    /// option, it then adapts the scenario and prints the adjustments, which spare the assigned
-    /// fields and those in `kept`. `quiet` leaves the printing to the caller. Throws ScenarioError.
-    Scenario appliedTo(const Scenario& scenario, const std::vector<std::string>& assignments,
-        PathSet kept = {}, bool quiet = false) const;
+    /// Applies the assignments and the architecture as the GUI does, and prints the adjustments
+    /// unless `quiet`. They spare the fields in `kept`. Throws ScenarioError.
+    EditedScenario appliedTo(const ScenarioRequest& start,
+        const std::vector<std::string>& assignments, const PathSet& kept = {},
+        bool quiet = false) const;
 
 private:
     std::string m_kind;
+    bool m_isLiteral = false;
 };
 
-PathSet assignedPaths(const std::vector<std::string>& assignments);
 /// Whether one of the assignments (PATH=VALUE) sets this field.
 bool assigns(const std::vector<std::string>& assignments, std::string_view path);
 

@@ -86,7 +86,7 @@ struct RunTable {
 
 /// The folder of a sweep has its table already, with a column for each varied field.
 RunTable sweepRuns(const std::string& folder) {
-    const SweepPlan plan = sweepFromText(
+    const SweepPlan plan = storedSweepFromText(
         fileText((std::filesystem::path(folder) / "sweep.json").string(), 16 << 20));
     RunTable table{sweepColumns(plan), {}};
     for (const auto& [number, row] : sweepRows(folder, plan))

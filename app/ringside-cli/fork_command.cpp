@@ -42,10 +42,11 @@ int fork(const ForkArguments& arguments) {
     if (!arguments.options.record.empty())
         requireFreePlace(arguments.options.record); // the weights may take minutes
     ForkRequest request = arguments.request;
-    if (arguments.architecture.kind())
-        request.applySettings = [&](const Scenario& parent) {
-            return arguments.architecture.appliedTo(parent, request.settings, {"model"});
-        };
+    request.applySettings = [&](const Scenario& parent) {
+        return arguments.architecture
+            .appliedTo(ScenarioRequest::exactly(parent), request.settings, {"model.layers"})
+            .scenario;
+    };
     Interruption interruption; // before the first thread
     try {
         Fork fork = prepareFork(request, [&] { return !interruption.arrived(); });

@@ -7,13 +7,11 @@
 
 namespace ringside {
 
-std::string missingStragglerLine(
-    const Scenario& scenario, const std::vector<int>& counts, bool movesStragglers) {
+std::string missingStragglerLine(const Scenario& scenario, const std::vector<int>& counts) {
     if (slowerWorkers(scenario).empty())
         return {};
     Scenario unmoved = scenario; // a list of compute times stays with its ranks
-    if (movesStragglers)
-        unmoved.cluster.stragglers.clear();
+    unmoved.cluster.stragglers.clear();
     const std::vector<Rank> slower = slowerWorkers(unmoved);
     if (!slower.empty() && !computeTimesVary(scenario) && std::ranges::min(counts) <= slower.back())
         return "With fewer than " + std::to_string(slower.back() + 1)

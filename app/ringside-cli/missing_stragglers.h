@@ -9,7 +9,6 @@
 namespace ringside {
 
 /// Names the worker counts at which the scenario loses a straggler; empty if there are none.
-std::string missingStragglerLine(
-    const Scenario& scenario, const std::vector<int>& counts, bool movesStragglers = true);
+std::string missingStragglerLine(const Scenario& scenario, const std::vector<int>& counts);
 
 } // namespace ringside

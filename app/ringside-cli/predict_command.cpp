@@ -302,15 +302,7 @@ std::string globalBatchLine(const std::vector<PredictedRow>& rows) {
                     + std::string(architecture(split.architecture).id) + " and "
                     + std::to_string(other.globalBatch) + " for "
                     + std::string(architecture(other.architecture).id) + ".\n";
-    const auto isSplit = [](const PredictedRow& row) { return splitsModel(row.architecture); };
-    if (rows.size() < 2 || !std::ranges::all_of(rows, isSplit))
-        return {};
-    const std::int64_t batch = rows.front().globalBatch;
-    if (std::ranges::count(rows, batch, &PredictedRow::globalBatch) == std::ssize(rows))
-        return "More workers split the same model further, so the global batch stays "
-            + std::to_string(batch) + ".\n";
-    return "The number of replicas stays where that is valid. Elsewhere it changes, and the global "
-           "batch with it.\n";
+    return {};
 }
 
 /// Unless they were requested by name, architectures that fit only into one of several nodes are
@@ -343,7 +335,7 @@ std::string trainingHeading(
 
 int predictScenario(const PredictArguments& arguments) {
     auto kinds = kindsOf(arguments);
-    AdaptationStart from;
+    EditedScenario from;
     const Scenario scenario = arguments.scenario.load(
         {.modelled = true,
             .calibrated = arguments.calibration.empty(),
@@ -364,8 +356,8 @@ int predictScenario(const PredictArguments& arguments) {
         && !arguments.scenario.sets("cluster.compute") && isRunFile(name)
         && !RunReader(name).scenario().cluster.emulate)
         time.source = "calibrated";
-    PredictedRows all = predictedRows(
-        {scenario, from, arguments.scenario.assigned(), kinds, !arguments.kinds.empty(), counts},
+    PredictedRows all = predictedRows({scenario, from.request, arguments.scenario.assigned(), kinds,
+                                          !arguments.kinds.empty(), counts},
         samples, calibration);
     if (!arguments.json && arguments.kinds.empty())
         omitSingleNodeRows(all, scenario);
@@ -373,7 +365,7 @@ int predictScenario(const PredictArguments& arguments) {
         say(line);
     warnOfMemory(all.rows);
     QLocale::setDefault(QLocale(QLocale::English));
-    const Scenario& asked = from.beforeChoice ? *from.beforeChoice : scenario;
+    const Scenario& asked = arguments.scenario.architecture() ? from.beforeChoice : scenario;
     if (arguments.json) {
         for (PredictedRow& row : all.rows)
             std::ranges::move(caveatsOf(row, asked), std::back_inserter(row.notes));

@@ -5,7 +5,6 @@
 #include "engine/compare/scenario_differences.h"
 #include "engine/data/dataset.h"
 #include "engine/prediction/estimator.h"
-#include "engine/scenario/adaptation/adaptation_draft.h"
 #include "engine/scenario/adaptation/worker_count.h"
 #include "engine/scenario/architectures.h"
 #include "engine/scenario/partition/parallel_grid.h"
@@ -92,90 +91,35 @@ std::string commaList(const std::vector<std::string>& items) {
     return text;
 }
 
-/// No prediction depends on them, so their adjustments would only distract.
-PathSet untimedFields() {
-    return {"training.learning_rate", "training.learning_rate_scaling"};
-}
-
-/// One adaptation per worker count. The scenario's own architecture stays as it is written.
-std::vector<Adaptation> comparableVariants(const RowRequest& request, ArchitectureKind kind) {
-    AdaptationOptions options{.scope = kind == request.scenario.architecture.kind
-            ? AdaptationScope::Options
-            : AdaptationScope::Comparison,
-        .required = untimedFields(),
-        .preferred = {request.assigned.begin(), request.assigned.end()},
-        .base = &request.from.base};
-    std::vector<Adaptation> variants;
-    variants.reserve(request.counts.size());
-    for (const int workers : request.counts) {
-        options.workers = workers;
-        variants.push_back(adapt(request.scenario, kind, options));
-    }
-    return variants;
-}
-
-/// What --architecture gives with this worker count, but with the scenario's own model.
-Adaptation fullVariant(
-    const RowRequest& request, const Scenario& scenario, ArchitectureKind kind, int workers) {
-    PathSet kept = untimedFields();
-    kept.insert({"model", "cluster.workers"});
-    return adapt(scenario, kind,
-        {.required = kept,
-            .preferred = {request.assigned.begin(), request.assigned.end()},
-            .base = &request.from.base,
-            .workers = workers});
-}
-
-/// As --architecture does, this adapts once and then changes the worker count. Empty if that loses
-/// a row of `comparable`, or turns the workers of a split model into replicas.
-std::vector<Adaptation> resizedVariants(
-    const RowRequest& request, ArchitectureKind kind, std::vector<Adaptation> comparable) {
-    const Scenario& scenario = request.scenario;
-    const Adaptation full = fullVariant(request, scenario, kind, scenario.cluster.workers);
-    if (!full.errors.empty() || dependsOnWorkerCount(scenario, kind)
-        || full.scenario.architecture.dataParallel != scenario.architecture.dataParallel)
-        return {};
-    for (std::size_t i = 0; i < comparable.size(); ++i) {
-        if (!comparable[i].errors.empty())
-            continue;
-        Adaptation resized = adapt(
-            full.scenario, kind, {.scope = AdaptationScope::Options, .workers = request.counts[i]});
-        if (!resized.errors.empty())
-            return {};
-        comparable[i] = full;
-        comparable[i].scenario = std::move(resized.scenario);
-        std::ranges::copy(resized.adjustments, std::back_inserter(comparable[i].adjustments));
-    }
-    return comparable;
-}
-
-/// The comparable variants decide which rows exist.
-std::vector<Adaptation> variantsOf(const RowRequest& request, ArchitectureKind kind) {
-    std::vector<Adaptation> variants = comparableVariants(request, kind);
-    const Scenario& given = request.from.unadapted.value_or(request.scenario);
-    if (!request.from.unadapted) {
-        if (!request.kindsAreNamed || kind == given.architecture.kind)
-            return variants;
-        if (std::vector<Adaptation> resized = resizedVariants(request, kind, variants);
-            !resized.empty())
-            return resized;
-    }
-    for (std::size_t i = 0; i < variants.size(); ++i)
-        if (Adaptation full = fullVariant(request, given, kind, request.counts[i]);
-            full.errors.empty() && (variants[i].errors.empty() || request.from.unadapted))
-            variants[i] = std::move(full);
-    return variants;
+/// As --set gives it. A named architecture may also bring its racks, and that of the scenario may
+/// spread over nodes that it does not model.
+Adaptation variantOf(const RowRequest& request, ArchitectureKind kind, int workers) {
+    TypedEdit edit{{"cluster.workers=" + std::to_string(workers)}, kind, request.assigned, true};
+    edit.kept.insert("model.layers");
+    if (!request.kindsAreNamed)
+        edit.kept.insert("cluster.racks");
+    const Scenario given = withWorkerCount(request.scenario, workers);
+    Adaptation variant = adaptationAgainst(given, withTypedEdit(request.choices, edit));
+    const std::string path = misfittingField(request.choices, edit, given, variant);
+    const bool isChosen
+        = kind == request.choices.architecture() || (request.kindsAreNamed && spansRacks(kind));
+    if (path == "model.layers")
+        variant.errors
+            = {{path, "has too few layers to split among these workers; pass --architecture KIND"}};
+    else if (!path.empty() && !isChosen)
+        variant.errors = {{path, {}}}; // see sharedReason()
+    return variant;
 }
 
 std::vector<RowAdjustment> adjustmentsOf(const RowRequest& request, const Adaptation& variant) {
-    const Scenario given = withWorkerCount(
-        request.from.unadapted.value_or(request.scenario), variant.scenario.cluster.workers);
+    const Scenario given = withWorkerCount(request.scenario, variant.scenario.cluster.workers);
     std::vector<RowAdjustment> listed;
     for (const Adjustment& adjustment : variant.adjustments)
-        if (std::ranges::count(listed, adjustment.path, &Adjustment::path) == 0)
+        if (!adjustment.path.starts_with("training.learning_rate")) // no prediction depends on it
             listed.push_back(
                 {adjustment, settingChangeText(adjustment.path, given, variant.scenario),
-                    namesPath(request.assigned, adjustment.path)});
+                    request.assigned.contains(adjustment.path)
+                        && adjustment.reason != AdaptationReason::ComputeTime});
     return listed;
 }
 
@@ -186,14 +130,16 @@ PredictedRows predictedRows(
     const EstimateOptions options{.simulator = limitedSimulator(directSimulator(), budget::table)};
     PredictedRows result;
     for (const ArchitectureKind kind : request.kinds) {
-        for (const Adaptation& variant : variantsOf(request, kind)) {
+        for (const int workers : request.counts) {
+            const Adaptation variant = variantOf(request, kind, workers);
             if (!variant.errors.empty()) {
-                result.omitted.push_back({kind, variant.scenario.cluster.workers,
-                    sharedReason(request.scenario, kind, variant.errors.front())});
+                result.omitted.push_back(
+                    {kind, workers, sharedReason(request.scenario, kind, variant.errors.front())});
                 continue;
             }
             Calibration scaled = calibration;
-            scaled.seconds *= variant.batchFactor;
+            scaled.seconds *= static_cast<double>(variant.scenario.training.batch)
+                / request.scenario.training.batch;
             PredictedRow& row = result.rows.emplace_back(
                 predictedRow(variant.scenario, samples, scaled, options));
             row.adjustments = adjustmentsOf(request, variant);

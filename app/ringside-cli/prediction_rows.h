@@ -12,7 +12,7 @@ namespace ringside {
 /// The rows of a prediction.
 struct RowRequest {
     Scenario scenario;
-    AdaptationStart from;
+    ScenarioRequest choices; ///< whose adaptation it is
     PathSet assigned; ///< the fields that the user has set
     std::vector<ArchitectureKind> kinds;
     bool kindsAreNamed = false; ///< otherwise the rows are a comparison on one cluster

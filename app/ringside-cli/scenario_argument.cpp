@@ -11,7 +11,6 @@
 #include "engine/record/measured_scenario.h"
 #include "engine/record/overview_reader.h"
 #include "engine/results/data_check.h"
-#include "engine/scenario/adaptation/steady_state.h"
 #include "engine/scenario/architectures.h"
 #include "engine/scenario/cluster/network_as_measured.h"
 #include "engine/scenario/code/python_code.h"
@@ -82,13 +81,6 @@ void tell(const FieldPaths& formerFields) {
         say(path + " is obsolete and was ignored.");
 }
 
-void warnIfTooShort(const Scenario& scenario) {
-    if (const Scenario steady = withSteadyState(scenario); steady != scenario)
-        say("warning: this timing study needs training.steps="
-            + std::to_string(steady.training.steps.value_or(0))
-            + " to reach its steady state, so its times are inexact.");
-}
-
 Scenario scenarioOfFile(const std::string& path) {
     FieldPaths formerFields;
     const Scenario scenario = uncheckedScenarioFile(path, &formerFields);
@@ -154,6 +146,11 @@ std::optional<Scenario> writtenScenario(const std::string& name) {
     }
 }
 
+ScenarioRequest requestOfLoaded(const Scenario& scenario, bool isExample) {
+    return isExample || !validate(scenario).empty() ? ScenarioRequest(scenario)
+                                                    : ScenarioRequest::exactly(scenario);
+}
+
 void printWarnings(const std::vector<std::string>& warnings) {
     for (const std::string& warning : warnings)
         say("warning: " + warning);
@@ -203,10 +200,10 @@ void ScenarioArgument::addTo(CLI::App& command) {
 
 Scenario ScenarioArgument::loadForRecording(
     const ScenarioUse& use, std::optional<Scenario>* beforeChoice) const {
-    AdaptationStart start;
-    Scenario scenario = withoutStaleNotes(loadWithCode(use, architecture() ? &start : nullptr));
-    if (beforeChoice)
-        *beforeChoice = start.beforeChoice;
+    EditedScenario edited;
+    Scenario scenario = withoutStaleNotes(loadWithCode(use, &edited));
+    if (beforeChoice && architecture())
+        *beforeChoice = edited.beforeChoice;
     // A repeated run keeps its path, so that the two scenarios compare as equal.
     if (!isFile(m_name) || !isRunFile(m_name)
         || RunReader(m_name).scenario().data.path != scenario.data.path)
@@ -215,7 +212,7 @@ Scenario ScenarioArgument::loadForRecording(
 }
 
 Scenario ScenarioArgument::load(
-    const ScenarioUse& use, bool acceptsScripts, AdaptationStart* from) const {
+    const ScenarioUse& use, bool acceptsScripts, EditedScenario* from) const {
     Scenario scenario = loadWithCode(use, from);
     if (acceptsScripts && workloadOf(scenario) == Workload::Script)
         return scenario;
@@ -226,7 +223,7 @@ Scenario ScenarioArgument::load(
     return withoutPython(scenario);
 }
 
-Scenario ScenarioArgument::loadWithCode(const ScenarioUse& use, AdaptationStart* from) const {
+Scenario ScenarioArgument::loadWithCode(const ScenarioUse& use, EditedScenario* from) const {
     const std::vector<std::string> settings = m_table.withLabel(m_settings);
     Scenario given = loadUncheckedScenario(m_name, settings, m_table.task());
     if (architecture().value_or(given.architecture.kind) != given.architecture.kind
@@ -234,30 +231,14 @@ Scenario ScenarioArgument::loadWithCode(const ScenarioUse& use, AdaptationStart*
         if (const std::optional<StoredBaseline> stored = readBaseline(m_name))
             given = withOptionsOfBaseline(given, *stored);
     const Scenario start = use.modelled ? onMeasuredMachines(given, m_name) : given;
-    const Scenario preset = m_presets.appliedTo(start);
-    const ArchitectureKind own = preset.architecture.kind, kind = architecture().value_or(own);
-    const bool adaptsPerCount = from && use.mostWorkers > 0
-        && use.architectures == std::vector{kind} && kind != own && m_measuredStep.empty()
-        && dependsOnWorkerCount(preset, kind);
-    const bool onlySplits = from && !architecture() && !splitsModel(own)
-        && std::ranges::all_of(use.architectures, splitsModel);
-    Scenario scenario
-        = m_architecture.appliedTo(preset, settings, {}, adaptsPerCount || onlySplits);
-    if (from)
-        from->base = architecture() && !adaptsPerCount ? scenario : preset;
-    if (from && architecture())
-        from->beforeChoice.emplace(withUncheckedSettings(preset, settings)).architecture.kind = own;
-    if (adaptsPerCount)
-        from->unadapted = from->beforeChoice;
+    const bool isExample = isBuiltInScenario(m_name) || m_presets.hasWorkload();
+    const EditedScenario edited = m_architecture.appliedTo(
+        requestOfLoaded(m_presets.appliedTo(start), isExample), settings);
+    Scenario scenario = edited.scenario;
     if (start != given && scenario.model != start.model
         && scenario.cluster.compute == start.cluster.compute)
         say("warning: the compute time is still that of the run's own model; set cluster.compute "
             "for this one.");
-    if ((isBuiltInScenario(m_name) || m_presets.hasWorkload())
-        && !assigns(settings, "training.steps"))
-        scenario = withSteadyState(scenario);
-    else if (use.architectures.empty() && !architecture()) // predictions ignore the steps
-        warnIfTooShort(scenario);
     scenario = withMeasuredStepArgument(scenario, m_measuredStep);
     if (const std::optional<MemoryExcess> excess = memoryExcess(scenario);
         excess && use.architectures.empty())
@@ -265,6 +246,10 @@ Scenario ScenarioArgument::loadWithCode(const ScenarioUse& use, AdaptationStart*
     if (usesUnvalidatedGpu(scenario))
         say("note: times follow from the data sheet of the " + gpuName(scenario.cluster) + '.');
     locateData(scenario.data, m_name);
+    if (from) {
+        *from = edited;
+        from->request = edited.request.withEdit(edited.scenario, withoutPython(scenario));
+    }
     UnusedSettings unused(settings);
     if (const auto written = writtenScenario(m_name))
         unused.addFile(*written);

@@ -36,7 +36,10 @@ Scenario onMeasuredMachines(const Scenario& scenario, const std::string& runPath
 /// Whether SCENARIO names a built-in scenario rather than a file.
 bool isBuiltInScenario(const std::string& name);
 
-/// The scenario with the --set assignments applied.
+/// A loaded scenario as the GUI opens it. `isExample`: a built-in one or a workload preset.
+ScenarioRequest requestOfLoaded(const Scenario& scenario, bool isExample);
+
+/// The scenario with the --set assignments taken literally, as a description of recorded work.
 Scenario withWrittenSettings(const Scenario& scenario, const std::vector<std::string>& settings);
 
 /// The scenario in a scenario file; nullopt for built-in names, stored runs and anything else.
@@ -47,16 +50,6 @@ void printWarnings(const std::vector<std::string>& warnings);
 /// The scenario calibrated with the text of --measured-step; unchanged if that is empty.
 Scenario withMeasuredStepArgument(const Scenario&, const std::string& text);
 
-/// What a command needs to adapt a loaded scenario further.
-struct AdaptationStart {
-    Scenario base; ///< see AdaptationOptions
-    /// The scenario with the user's values but before --architecture, if that has to be applied
-    /// separately to each worker count.
-    std::optional<Scenario> unadapted;
-    /// The same whenever --architecture is given.
-    std::optional<Scenario> beforeChoice;
-};
-
 /// SCENARIO, --set and --architecture, as every command takes them.
 class ScenarioArgument {
 public:
@@ -64,13 +57,13 @@ public:
     /// The scenario with its settings applied. Warns about those without effect, and throws like
     /// loadScenario.
 
-    Scenario loadWithCode(const ScenarioUse& use = {}, AdaptationStart* from = nullptr) const;
+    Scenario loadWithCode(const ScenarioUse& use = {}, EditedScenario* from = nullptr) const;
     /// The same without its Python code, for commands that describe the built-in algorithms. With
     /// `acceptsScripts`, the recording of a script is kept instead of being refused.
     Scenario load(const ScenarioUse& use = {}, bool acceptsScripts = false,
-        AdaptationStart* from = nullptr) const;
-    /// loadWithCode() for a run file, which gets an absolute data.path. For `beforeChoice`, see
-    /// AdaptationStart.
+        EditedScenario* from = nullptr) const;
+    /// loadWithCode() for a run file, which gets an absolute data.path. `beforeChoice` is set with
+    /// --architecture; see EditedScenario.
     Scenario loadForRecording(
         const ScenarioUse& use = {}, std::optional<Scenario>* beforeChoice = nullptr) const;
     /// The text of --measured-step, which loading then ignores.
@@ -79,7 +72,7 @@ public:
     const std::string& name() const { return m_name; }
     /// Whether --set assigns this field.
     bool sets(std::string_view path) const { return assigns(m_settings, path); }
-    PathSet assigned() const { return assignedPaths(m_settings); }
+    PathSet assigned() const { return assignedSettings(m_settings); }
     /// What was given as --architecture.
     std::optional<ArchitectureKind> architecture() const { return m_architecture.kind(); }
 

@@ -1,13 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/scenario/adaptation/adaptation.h"
 #include "engine/sweep/sweep_plan.h"
 
 namespace ringside {
 
-/// Prints the fields that --adapt changes for each architecture, or warns that it would change
-/// them. `assigned` are the fields of --set.
-void reportSweepAdaptation(const SweepPlan&, const PathSet& assigned);
+/// Prints the fields that follow the varied ones, for each architecture. For `start`, see
+/// startAdapting().
+void reportSweepAdaptation(const SweepPlan&, const Scenario& start);
 
 } // namespace ringside

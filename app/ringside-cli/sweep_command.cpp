@@ -28,6 +28,7 @@
 #include "engine/sweep/sweep_figure.h"
 #include "engine/sweep/sweep_input.h"
 #include "engine/sweep/sweep_migration.h"
+#include "engine/sweep/sweep_resumption.h"
 #include "engine/sweep/sweep_table.h"
 #include "engine/words/disturbance_words.h"
 
@@ -64,21 +65,20 @@ struct SweepArguments {
 
 constexpr std::size_t longestPlan = 16 << 20;
 
-/// A built-in sweep, a file that describes one, a figure of one, or a scenario that --vary makes
-/// one of.
-SweepPlan basePlan(const std::string& name, const std::vector<std::string>& settings,
-    TableTask task, bool simulates) {
+/// A built-in sweep, a file that describes one, or a figure of one.
+std::optional<SweepPlan> describedPlan(const std::string& name) {
     for (const BuiltInSweep& sweep : builtInSweeps())
         if (sweep.name == name)
             return sweepFromText(sweep.text);
-    if (isFigureName(name))
-        return sweepOfFigure(name).plan;
-    if (auto described = sweepInFile(name))
-        return std::move(*described);
-    SweepPlan plan;
-    plan.base = loadUncheckedScenario(name, settings, task);
-    if (simulates)
-        plan.base = onMeasuredMachines(plan.base, name);
+    return isFigureName(name) ? sweepOfFigure(name).plan : sweepInFile(name);
+}
+
+SweepPlan planOfScenario(const SweepArguments& arguments) {
+    SweepPlan plan{.adapts = true};
+    plan.base = loadUncheckedScenario(
+        arguments.base, arguments.table.withLabel(arguments.settings), arguments.table.task());
+    if (arguments.simulate)
+        plan.base = onMeasuredMachines(plan.base, arguments.base);
     return plan;
 }
 
@@ -102,7 +102,7 @@ SweepPlan begunPlan(const SweepArguments& arguments) {
     if (!fs::exists(description, ignored))
         throw FileError(arguments.out + " contains no sweep to resume (there is no "
             + description.string() + "); specify a scenario and --vary to start one.");
-    return sweepFromText(fileText(description.string(), longestPlan));
+    return storedSweepFromText(fileText(description.string(), longestPlan));
 }
 
 /// Puts the axis in the place of the one with its field; a new plan has it last, to change fastest.
@@ -117,35 +117,33 @@ void setAxis(SweepPlan& plan, SweepAxis axis, bool inPlace) {
     plan.axes.push_back(std::move(axis));
 }
 
-SweepPlan planFrom(const SweepArguments& arguments) {
-    const bool begun = arguments.base.empty();
-    std::error_code ignored;
-    const bool resumes
-        = begun || (arguments.resume && fs::exists(descriptionIn(arguments.out), ignored));
-    const SweepPlan stored = resumes ? begunPlan(arguments) : SweepPlan{};
-    // A built-in sweep resumes as it was defined by the release that started it.
-    const bool sameBuiltIn = stored.study == arguments.base
-        && std::ranges::count(builtInSweeps(), arguments.base, &BuiltInSweep::name) > 0;
-    std::vector<std::string> settings = arguments.table.withLabel(arguments.settings);
-    // The original command did not name the reader.
-    if (const DataSettings& data = stored.base.data;
-        data.source == DataSource::Csv && data.reader < latestTableReader)
-        settings.insert(settings.begin(), "data.reader=" + std::to_string(data.reader));
-    SweepPlan plan = begun || sameBuiltIn
-        ? stored
-        : basePlan(arguments.base, settings, arguments.table.task(), arguments.simulate);
-    constexpr double formerDefaultSegment = 262144;
-    if (!plan.base.cluster.segmentBytes && stored.base.cluster.segmentBytes == formerDefaultSegment)
-        plan.base.cluster.segmentBytes = formerDefaultSegment;
-    PathSet kept; // --architecture of an earlier release did not choose the activation window
-    if (resumes && !stored.base.architecture.activationWindow)
-        kept.insert("architecture.activation_window");
-    const Scenario original = std::exchange(plan.base,
-        arguments.architecture.appliedTo(arguments.presets.appliedTo(plan.base), settings, kept));
-    if (!resumes || plan.setups != stored.setups)
-        for (Scenario& setup : plan.setups | std::views::values)
-            for (const std::string& path : changedPaths(original, plan.base))
-                copySetting(path, plan.base, setup);
+/// Applies --set and --architecture. Returns the base before its architecture was chosen.
+Scenario editBase(SweepPlan& plan, const SweepArguments& arguments, bool quiet) {
+    const std::vector<std::string> settings = arguments.table.withLabel(arguments.settings);
+    const Scenario original = plan.base, preset = arguments.presets.appliedTo(original);
+    if (settings.empty() && !arguments.architecture.kind() && preset == original) {
+        plan.base = checkedScenario(original);
+        return unadaptedBase(plan);
+    }
+    const bool isExample = isBuiltInScenario(arguments.base) || arguments.presets.hasWorkload();
+    const EditedScenario edited
+        = arguments.architecture.appliedTo(requestOfLoaded(preset, isExample), settings, {}, quiet);
+    plan.base = edited.scenario;
+    for (Scenario& setup : plan.setups | std::views::values)
+        for (const std::string& path : changedPaths(original, plan.base))
+            copySetting(path, plan.base, setup);
+    PathSet typed = assignedSettings(settings);
+    plan.omitsRate = plan.omitsRate && !typed.contains("training.learning_rate");
+    typed.erase("cluster.compute"); // it follows a varied batch
+    typed.erase(std::string(kindPath));
+    plan.kept.merge(typed);
+    if (!arguments.architecture.kind() && plan.base.architecture.kind != original.architecture.kind)
+        plan.kept.insert("model.layers");
+    return edited.beforeChoice;
+}
+
+/// Returns the fields of --vary.
+std::set<std::string> addAxes(SweepPlan& plan, const SweepArguments& arguments) {
     std::set<std::string> given;
     for (const std::string& text : arguments.vary) {
         SweepAxis axis = sweepAxis(text);
@@ -153,36 +151,21 @@ SweepPlan planFrom(const SweepArguments& arguments) {
             throw ScenarioError("--vary",
                 "names " + axis.path + " twice; give all its values at once: --vary " + axis.path
                     + "=V1,V2,...");
-        setAxis(plan, std::move(axis), begun);
+        plan.kept.erase(axis.path);
+        setAxis(plan, std::move(axis), arguments.base.empty());
     }
-    if (!given.contains("cluster.workers") && !given.contains("cluster.gpus_per_node")
-        && plan.axes.size() == given.size())
-        arguments.presets.warnIfUnused(plan.base);
-    plan.movesStragglers = !resumes || stored.movesStragglers;
-    if (const std::size_t equals = arguments.target.find('='); !arguments.target.empty())
+    return given;
+}
+
+void addRunOptions(SweepPlan& plan, const SweepArguments& arguments) {
+    if (const std::size_t equals = arguments.target.find('='); !arguments.target.empty()) {
         plan.target
             = sweepTarget(arguments.target.substr(0, equals), arguments.target.substr(equals + 1));
-    plan.evaluatesBySteps = resumes ? stored.evaluatesBySteps
-                                    : plan.evaluatesBySteps
-            || (!arguments.target.empty() && plan.target->kind == TrainingTarget::Kind::TestAccuracy
+        plan.evaluatesBySteps = plan.evaluatesBySteps
+            || (plan.target->kind == TrainingTarget::Kind::TestAccuracy
                 && std::ranges::count(builtInSweeps(), arguments.base, &BuiltInSweep::name) == 0);
-    if (resumes)
-        plan.steadyState = stored.steadyState;
-    else if (!supports(plan.base, Capability::Training)
-        && (isBuiltInScenario(arguments.base) || arguments.presets.hasWorkload()))
-        plan.steadyState
-            = !assigns(settings, "training.steps") && !given.contains("training.steps");
-    if (!begun)
-        locateSweepData(plan, arguments.base);
-    if (resumes && recordedData(stored.base.data, arguments).path == plan.base.data.path)
-        plan.base.data.path = stored.base.data.path;
-    plan.adapts = plan.adapts || arguments.adapt;
-    plan.repeats = arguments.repeat.value_or(plan.repeats);
-    if (resumes) {
-        plan.base.notes = stored.base.notes; // their wording may differ between releases
-        // More repeats than there were: somebody has looked, and wants to know more.
-        plan.looks = stored.looks + (plan.repeats > stored.repeats ? 1 : 0);
     }
+    plan.repeats = arguments.repeat.value_or(plan.repeats);
     plan.shapesLinks = plan.shapesLinks || arguments.shapesLinks;
     plan.simulate = plan.simulate || arguments.simulate
         || (!plan.shapesLinks && !supports(plan.base, Capability::Training));
@@ -191,40 +174,102 @@ SweepPlan planFrom(const SweepArguments& arguments) {
         requireTrainable(plan.base);
     if (plan.target && plan.simulate && !plan.train)
         throw ScenarioError("target", "can only be reached with training; add --train");
-    if (plan.axes.empty() && plan.repeats == 1 && resumes)
+}
+
+SweepPlan withArguments(SweepPlan plan, const SweepArguments& arguments, bool quiet) {
+    const bool wasAdapting = plan.adapts;
+    Scenario start = editBase(plan, arguments, quiet);
+    const std::set<std::string> given = addAxes(plan, arguments);
+    if (!quiet && !given.contains("cluster.workers") && !given.contains("cluster.gpus_per_node")
+        && plan.axes.size() == given.size())
+        arguments.presets.warnIfUnused(plan.base);
+    if (!supports(plan.base, Capability::Training)
+        && (isBuiltInScenario(arguments.base) || arguments.presets.hasWorkload()))
+        plan.steadyState
+            = !plan.kept.contains("training.steps") && !given.contains("training.steps");
+    if (!arguments.base.empty())
+        locateSweepData(plan, arguments.base);
+    start.data.path = plan.base.data.path;
+    plan.adapts = (wasAdapting || arguments.adapt) && !arguments.architecture.isLiteral()
+        && supports(plan.base, Capability::Reconfiguration);
+    if (plan.adapts && !arguments.base.empty())
+        startAdapting(plan, start);
+    addRunOptions(plan, arguments);
+    if (plan.adapts && !quiet)
+        reportSweepAdaptation(plan, start);
+    return plan;
+}
+
+SweepPlan newPlan(const SweepArguments& arguments, bool quiet = false) {
+    std::optional<SweepPlan> described = describedPlan(arguments.base);
+    SweepPlan plan
+        = withArguments(described ? *described : planOfScenario(arguments), arguments, quiet);
+    plan.whyClosed.clear();
+    return plan;
+}
+
+/// Whether the arguments describe the stored sweep again.
+bool describesSweep(const SweepArguments& arguments, const SweepPlan& stored) {
+    // A built-in sweep resumes as it was defined when it started.
+    const bool startsFromStored = arguments.base.empty()
+        || (stored.study == arguments.base
+            && std::ranges::count(builtInSweeps(), arguments.base, &BuiltInSweep::name) > 0);
+    SweepPlan plan
+        = startsFromStored ? withArguments(stored, arguments, true) : newPlan(arguments, true);
+    if (plan.axes.empty() && plan.repeats == 1)
         throw ScenarioError("--resume",
             "resumes the sweep in " + arguments.out
                 + " only if you omit SCENARIO or repeat the original --vary options");
+    plan.evaluatesBySteps = stored.evaluatesBySteps;
+    plan.steadyState = stored.steadyState;
+    if (recordedData(stored.base.data, arguments).path == plan.base.data.path)
+        plan.base.data.path = stored.base.data.path;
+    return plan.repeats >= stored.repeats && haveSameRuns(stored, plan);
+}
+
+SweepPlan resumedPlan(const SweepArguments& arguments) {
+    SweepPlan plan = begunPlan(arguments);
+    SweepArguments literal = arguments;
+    literal.architecture = arguments.architecture.literal();
+    if ((plan.adapts || !describesSweep(literal, plan)) && !describesSweep(arguments, plan))
+        throw ScenarioError("--resume",
+            descriptionIn(arguments.out).string()
+                + " describes a different sweep. To resume that sweep, omit the scenario or repeat "
+                  "the original command. To start a new sweep, choose another folder");
+    const std::optional<SweepPlan> described
+        = arguments.base.empty() ? std::nullopt : describedPlan(arguments.base);
+    const int repeats = arguments.repeat.value_or(
+        described && described->study != arguments.base ? described->repeats : plan.repeats);
+    // More repeats than there were: somebody has looked, and wants to know more.
+    plan.looks += repeats > plan.repeats ? 1 : 0;
+    plan.repeats = repeats;
+    return plan;
+}
+
+SweepPlan planFrom(const SweepArguments& arguments) {
+    if (arguments.adapt && arguments.architecture.isLiteral())
+        throw ScenarioError("--adapt", "contradicts --no-adapt; use one of the two");
+    if (std::error_code ignored; arguments.base.empty()
+        || (arguments.resume && fs::exists(descriptionIn(arguments.out), ignored)))
+        return resumedPlan(arguments);
+    SweepPlan plan = newPlan(arguments);
     if (plan.axes.empty() && plan.repeats == 1)
         throw ScenarioError("--vary", "is required unless --repeat is greater than 1");
     return plan;
 }
 
-/// Makes the folder and its description; on --resume the sweep must be the one that began there.
+/// Makes the folder and its description, which changes only if seeds are added.
 void prepareFolder(const SweepArguments& arguments, const SweepPlan& plan) {
     std::error_code error;
     fs::create_directories(arguments.out, error);
     if (error)
         throw FileError("Cannot create the folder " + arguments.out + ": " + error.message() + '.');
     const fs::path description = descriptionIn(arguments.out);
-    if (!fs::exists(description))
-        return writeFile(description, sweepText(plan), Links::Replace);
-    if (!arguments.resume)
+    if (fs::exists(description) && !arguments.resume)
         throw FileError(arguments.out
             + " already contains a sweep; add --resume to continue it, or choose another folder.");
-    SweepPlan begun = sweepFromText(fileText(description.string(), longestPlan));
-    const std::string known = sweepText(begun);
-    if (begun.repeats < plan.repeats) {
-        begun.repeats = plan.repeats;
-        begun.looks = plan.looks;
-    }
-    if (sweepText(begun) == sweepText(plan))
-        return known == sweepText(plan) ? void()
-                                        : writeFile(description, sweepText(plan), Links::Replace);
-    throw ScenarioError("--resume",
-        description.string()
-            + " describes a different sweep. To resume that sweep, omit the scenario or repeat the "
-              "original command. To start a new sweep, choose another folder");
+    if (!fs::exists(description) || begunPlan(arguments).repeats < plan.repeats)
+        writeFile(description, sweepText(plan), Links::Replace);
 }
 
 RunResult simulated(const SweepArguments& arguments, bool train, const SweepPoint& point,
@@ -330,10 +375,6 @@ void printPlanWarnings(
     const SweepArguments& arguments, const SweepPlan& plan, const std::vector<SweepPoint>& points) {
     printWarnings(unusedSweepSettings(plan, points, arguments.table.withLabel(arguments.settings),
         writtenScenario(arguments.base)));
-    const auto isKind = [](const std::string& axis) { return sweepAxis(axis).path == kindPath; };
-    // A stored or built-in sweep has already chosen its setups.
-    if (arguments.adapt || (!arguments.resume && std::ranges::any_of(arguments.vary, isKind)))
-        reportSweepAdaptation(plan, assignedPaths(arguments.settings));
 }
 
 int sweep(const SweepArguments& arguments) {
@@ -358,6 +399,8 @@ int sweep(const SweepArguments& arguments) {
         announceShapedSweep(
             plan, points, arguments.resume ? std::optional(arguments.out) : std::nullopt);
     SweepDataCheck dataCheck(arguments.out, points, arguments.resume);
+    if (arguments.resume)
+        requireSameRules(arguments.out, plan, points, RINGSIDE_VERSION);
     prepareFolder(arguments, plan);
     calibrateNativeRuns(points);
     Interruption interruption; // before the first thread
@@ -427,8 +470,8 @@ void addSweepCommand(CLI::App& program, Chosen& chosen) {
         "PATH=V1,V2,...")
         ->allow_extra_args(false);
     command.add_flag("--adapt", arguments.adapt,
-        "Adapt the scenario to each varied architecture, as --architecture does. Varied values are "
-        "kept");
+        "Let other fields follow the varied ones in a sweep file or a built-in sweep too, which "
+        "are otherwise taken literally");
     command
         .add_option("--repeat", arguments.repeat,
             "Number of runs per configuration. Each run uses the next seed, starting with the "

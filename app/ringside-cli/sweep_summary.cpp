@@ -243,7 +243,7 @@ static std::string resultTable(const SweepPlan& plan, const std::vector<SweepMea
     for (const SweepMean& mean : means)
         counts.push_back(scenarioAt(plan, mean.values).cluster.workers);
     if (!counts.empty() && plan.setups.empty())
-        text += missingStragglerLine(plan.base, counts, plan.movesStragglers);
+        text += missingStragglerLine(plan.base, counts);
     if (const auto range = unequalSampleRange(means))
         text += "Unequal work: the scenarios processed between " + fixedText(range->first, 0)
             + " and " + fixedText(range->second, 0)
@@ -258,8 +258,8 @@ static std::string resultTable(const SweepPlan& plan, const std::vector<SweepMea
 std::string meansTable(const SweepPlan& plan, const std::vector<SweepMean>& means) {
     return resultTable(plan, means)
         + (variesBatchAtFixedTime(plan)
-                ? "Every batch size has the same compute time per batch. To scale it, set "
-                  "cluster.compute.kind=per_sample and cluster.compute.seconds.\n"
+                ? "Every batch size has the same compute time per batch. To scale it, use "
+                  "--adapt.\n"
                 : "");
 }
 

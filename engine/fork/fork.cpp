@@ -229,6 +229,12 @@ std::string scheduleChange(const Scenario& parent, const Scenario& fork, std::in
 
 } // namespace
 
+Scenario withForkSettings(const Scenario& parent, TypedEdit edit) {
+    edit.kept = {"model.layers"};
+    return checkedScenario(
+        withTypedEdit(ScenarioRequest::exactly(parent), edit).adapted().scenario);
+}
+
 Fork prepareFork(const ForkRequest& request, const std::function<bool()>& keepGoing) {
     const ForkSource source = readForkSource(request.record, request.round);
     requireRound(source, request.round);
@@ -242,7 +248,8 @@ Fork prepareFork(const ForkRequest& request, const std::function<bool()>& keepGo
     if (request.applySettings)
         fork.scenario = request.applySettings(parent);
     else
-        fork.scenario = request.settings.empty() ? parent : withSettings(parent, request.settings);
+        fork.scenario
+            = request.settings.empty() ? parent : withForkSettings(parent, {request.settings});
     requireSameTraining(parent, fork.scenario);
     // Refused before anything is computed, and again for the round whose weights there are.
     TrainingStart asked;

@@ -137,11 +137,6 @@ QStringList adjustmentNotes(const AdjustedSetup& adjusted, bool brief) {
         if (adjustment.path == "cluster.workers"
             || adjustment.path.starts_with("training.learning_rate"))
             hidden << settingText(adjustment.path, scenario, NameStyle::Brief);
-    if (std::ranges::any_of(adaptation.adjustments, [](const Adjustment& adjustment) {
-            return adjustment.reason == AdaptationReason::EqualSamples
-                || adjustment.reason == AdaptationReason::SampleBudget;
-        }))
-        hidden << AdjustmentText::tr("as many samples per epoch as synchronous SGD");
     if (!hidden.isEmpty())
         notes << AdjustmentText::tr("Adjusted: %1.").arg(hidden.join(QStringLiteral("; ")));
     return notes;

@@ -205,8 +205,6 @@ QString briefNoteText(AdaptationReason note) {
         return SetupSummaryText::tr("one dominant layer");
     case AdaptationReason::OtherGlobalBatch:
         return SetupSummaryText::tr("global batch changed");
-    case AdaptationReason::UnscaledCompute:
-        return SetupSummaryText::tr("compute time not scaled");
     case AdaptationReason::TooFewSteps:
         return SetupSummaryText::tr("too few steps");
     case AdaptationReason::OtherSplit:

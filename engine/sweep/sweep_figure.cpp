@@ -42,7 +42,7 @@ KeptSweep sweepOfFigure(const std::string& path) {
     if (plan.empty())
         throw FileError(phrase(
             "%1 is not a figure exported from a sweep, so there is no sweep to rerun.", {path}));
-    KeptSweep kept{sweepFromText(plan), {}};
+    KeptSweep kept{storedSweepFromText(plan), {}};
     kept.rows = rowsOf(textOfKey(source, keptTableName), kept.plan, path);
     return kept;
 }

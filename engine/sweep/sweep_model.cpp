@@ -47,26 +47,34 @@ bool isOnCurve(const Scenario& scenario, int workers, const std::set<int>& grid)
             || topologyOf(scenario.architecture.kind) != Topology::Hypercube);
 }
 
+std::optional<Scenario> pointWithWorkers(
+    const SweepPlan& plan, std::vector<std::string> values, int workers) {
+    values[axisIndex(plan, workersPath)] = std::to_string(workers);
+    try {
+        return scenarioAt(plan, values);
+    } catch (const ScenarioError&) {
+        return std::nullopt;
+    }
+}
+
 /// `runs` has the valid grid points by worker count; the curve omits the others. With
 /// `onlyFormulas`, the formulas also stand where the simulator would be more exact.
 ModelCurve curveOf(
-    const SweepPlan& plan, const std::map<int, Scenario>& runs, const std::set<int>& grid) {
+    const SweepPlan& plan, const std::map<int, SweepPoint>& runs, const std::set<int>& grid) {
     const bool onlyFormulas = showsPublishedEquations(plan);
     ModelCurve curve;
-    const Scenario& first = runs.begin()->second;
+    const Scenario& first = runs.begin()->second.scenario;
     const auto host = first.cluster.emulate ? std::nullopt : cachedHostProfile(first);
     if (!host && kindOfProcesses(first) == RunKind::Measured)
         return curve;
     const std::int64_t samples = assumedSampleCount(first);
     for (const int workers : workersBetween(grid)) {
-        // The next larger run has every straggler that this many workers can have.
         const auto run = runs.lower_bound(workers);
         if (run == runs.end() || workers < runs.begin()->first
             || (grid.contains(workers) && run->first != workers))
             continue;
-        const Scenario& scenario = run->second;
-        const auto variant = scalingVariant(
-            resizedInSweep(plan, scenario, workers), scenario.architecture.kind, workers);
+        const Scenario& scenario = run->second.scenario;
+        const std::optional<Scenario> variant = pointWithWorkers(plan, run->second.values, workers);
         if (!variant || !isOnCurve(scenario, workers, grid) || stepsPerEpoch(*variant, samples) < 1)
             continue;
         const ModelInput input
@@ -101,11 +109,10 @@ SweepModel sweepModel(const SweepPlan& plan) {
     if (axis == plan.axes.end())
         return model;
     const std::set<int> grid = workersOf(*axis);
-    std::map<std::vector<std::string>, std::map<int, Scenario>> runs;
+    std::map<std::vector<std::string>, std::map<int, SweepPoint>> runs;
     for (const SweepPoint& point : sweepPoints(plan))
         if (point.repeat == 1)
-            runs[modelKey(plan, point.values)].try_emplace(
-                point.scenario.cluster.workers, point.scenario);
+            runs[modelKey(plan, point.values)].try_emplace(point.scenario.cluster.workers, point);
     for (const auto& [key, byWorkers] : runs)
         model[key] = curveOf(plan, byWorkers, grid);
     return model;

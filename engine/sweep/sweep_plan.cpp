@@ -3,13 +3,13 @@
 
 #include "engine/base/whole_range.h"
 #include "engine/results/training_target.h"
-#include "engine/scenario/adaptation/adaptation.h"
-#include "engine/scenario/adaptation/equal_work.h"
-#include "engine/scenario/adaptation/scenario_request.h"
+#include "engine/scenario/adaptation/learning_rates.h"
 #include "engine/scenario/adaptation/steady_state.h"
+#include "engine/scenario/adaptation/typed_edit.h"
+#include "engine/scenario/adaptation/variant.h"
 #include "engine/scenario/adaptation/worker_count.h"
+#include "engine/scenario/architectures.h"
 #include "engine/scenario/cluster/compute_times.h"
-#include "engine/scenario/planned_changes.h"
 #include "engine/scenario/run_kind.h"
 #include "engine/scenario/schema/json_text.h"
 #include "engine/scenario/schema/scenario_json.h"
@@ -120,37 +120,41 @@ bool varies(const SweepPlan& plan, std::string_view path) {
     return std::ranges::count(plan.axes, path, &SweepAxis::path) > 0;
 }
 
-/// The varied values stay as they were given, and the model does not follow the worker count.
-Scenario asVariant(const SweepPlan& plan, Scenario point) {
-    if (const ArchitectureKind kind = point.architecture.kind;
-        kind != plan.base.architecture.kind) {
-        AdaptationOptions options;
-        for (const SweepAxis& axis : plan.axes)
-            options.required.insert(axis.path.substr(0, axis.path.find('[')));
-        if (varies(plan, "cluster.workers"))
-            options.required.insert("model.layers");
-        Scenario asked = point;
-        asked.architecture.kind = plan.base.architecture.kind;
-        if (Adaptation adapted = adapt(asked, kind, options); adapted.errors.empty())
-            point = std::move(adapted.scenario);
-    }
-    return varies(plan, "training.epoch_by") ? point : withEqualSamples(point);
+Scenario adaptedPoint(
+    const SweepPlan& plan, const Scenario& base, std::vector<std::string> settings) {
+    const Scenario start = plan.adaptedFrom.empty() || varies(plan, setupPath)
+        ? base
+        : withUncheckedSettings(base, plan.adaptedFrom);
+    settings.insert(settings.begin(),
+        std::string(kindPath) + '=' + std::string(wordOf(base.architecture.kind)));
+    TypedEdit edit{.settings = std::move(settings), .kept = plan.kept, .keepsRacks = true};
+    if (!plan.steadyState && withSteadyState(base) != base)
+        edit.kept.insert("training.steps");
+    return withTypedEdit(ScenarioRequest(start), edit).adapted().scenario;
+}
+
+Scenario literalPoint(
+    const SweepPlan& plan, const Scenario& base, const std::vector<std::string>& settings) {
+    Scenario scenario = settings.empty() ? base : withUncheckedSettings(base, settings);
+    if (plan.omitsRate)
+        scenario.training.learningRate = usualLearningRate(scenario, {});
+    if (!varies(plan, "cluster.workers"))
+        return scenario;
+    const int workers = std::exchange(scenario.cluster.workers, base.cluster.workers);
+    if (!varies(plan, "architecture.data_parallel")
+        && !hasValidSplit(withWorkerCount(scenario, workers)))
+        if (std::optional<Adaptation> resized = withSameSplit(scenario, workers))
+            return std::move(resized->scenario);
+    return withWorkerCount(scenario, workers);
 }
 
 /// Its fields are in range, but may contradict each other.
 Scenario uncheckedScenarioAt(const SweepPlan& plan, const std::vector<std::string>& values) {
     try {
         std::vector<std::string> settings;
-        Scenario scenario = baseAt(plan, values, settings);
-        const int baseWorkers = scenario.cluster.workers;
-        if (!settings.empty())
-            scenario = withUncheckedSettings(scenario, settings);
-        if (varies(plan, "cluster.workers")) {
-            const int workers = std::exchange(scenario.cluster.workers, baseWorkers);
-            scenario = resizedInSweep(plan, scenario, workers);
-        }
-        if (plan.adapts && !varies(plan, setupPath))
-            scenario = asVariant(plan, scenario);
+        const Scenario base = baseAt(plan, values, settings);
+        Scenario scenario
+            = plan.adapts ? adaptedPoint(plan, base, settings) : literalPoint(plan, base, settings);
         if (plan.evaluatesBySteps && plan.target
             && plan.target->kind == TrainingTarget::Kind::TestAccuracy)
             evaluateBySteps(scenario);
@@ -218,19 +222,46 @@ SweepAxis rawSweepAxis(std::string_view text) {
     return axis;
 }
 
-Scenario resizedInSweep(const SweepPlan& plan, const Scenario& scenario, int workers) {
-    if (!varies(plan, "architecture.data_parallel")
-        && !hasValidSplit(withWorkerCount(scenario, workers)))
-        if (std::optional<Adaptation> resized = withSameSplit(scenario, workers))
-            return std::move(resized->scenario);
-    if (plan.movesStragglers)
-        return withWorkerCount(scenario, workers);
-    const auto dropMissing = [workers](Scenario& edited) {
-        std::erase_if(edited.cluster.stragglers, [workers](const Straggler& straggler) {
-            return straggler.kind == StragglerKind::Fixed && straggler.worker >= workers;
-        });
-    };
-    return withWorkerCount(withEditThroughout(scenario, dropMissing), workers);
+Scenario unadaptedBase(const SweepPlan& plan) {
+    return plan.adaptedFrom.empty() ? plan.base
+                                    : withUncheckedSettings(plan.base, plan.adaptedFrom);
+}
+
+void startAdapting(SweepPlan& plan, const Scenario& start) {
+    plan.adapts = true;
+    plan.omitsRate = false;
+    PathSet fixed = plan.kept;
+    std::vector<ArchitectureKind> kinds;
+    for (const SweepAxis& axis : plan.axes) {
+        fixed.insert(axis.path);
+        for (const Architecture& row : catalog())
+            if (axis.path == kindPath && std::ranges::count(axis.values, row.id) > 0)
+                kinds.push_back(row.kind);
+    }
+    if (kinds.empty())
+        kinds.push_back(plan.base.architecture.kind);
+    ScenarioRequest shared(start);
+    for (const ArchitectureKind kind : kinds)
+        if (kinds.size() == 1
+            || (start.cluster.racks > 1 && std::ranges::none_of(kinds, spansRacks)))
+            shared = shared.withArchitecture(kind, fixed);
+        else if (kind != start.architecture.kind)
+            shareRequirements(shared, kind, fixed);
+    const Scenario origin = shared.scenario();
+    if (origin != start && varies(plan, kindPath)) {
+        const TypedEdit edit{{}, kinds.front(), plan.kept, true};
+        if (Adaptation first = withTypedEdit(ScenarioRequest(origin), edit).adapted();
+            first.errors.empty())
+            plan.base = std::move(first.scenario);
+    }
+    plan.adaptedFrom.clear();
+    const nlohmann::ordered_json all = scenarioToJson(origin);
+    for (const std::string& path : changedPaths(plan.base, origin)) {
+        std::string pointer = '/' + path;
+        std::ranges::replace(pointer, '.', '/');
+        if (const nlohmann::ordered_json::json_pointer at(pointer); all.contains(at))
+            plan.adaptedFrom.push_back(path + '=' + jsonText(all.at(at)));
+    }
 }
 
 std::size_t axisIndex(const SweepPlan& plan, std::string_view path) {
@@ -320,7 +351,7 @@ bool variesBatchAtFixedTime(const SweepPlan& plan) {
             return axis.path.starts_with(prefix) && axis.values.size() > 1;
         });
     };
-    return variesAny("training.batch") && !variesAny("cluster.compute")
+    return !plan.adapts && variesAny("training.batch") && !variesAny("cluster.compute")
         && hasFixedTimePerBatch(plan.base);
 }
 

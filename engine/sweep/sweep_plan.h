@@ -2,7 +2,7 @@
 #pragma once
 
 #include "engine/results/training_target.h"
-#include "engine/scenario/scenario.h"
+#include "engine/scenario/adaptation/adaptation.h"
 #include "engine/shaping/shaping_plan.h"
 
 #include <map>
@@ -18,6 +18,7 @@ namespace ringside {
 struct SweepAxis {
     std::string path; ///< "cluster.workers"
     std::vector<std::string> values; ///< "2", "\"ring\"", "[1,2]"
+    bool operator==(const SweepAxis&) const = default;
 };
 /// Reads "PATH=V1,V2,..."; commas inside brackets and quotes belong to a value, and 2..4 stands for
 /// 2,3,4. Architectures may have the names that the screen gives them. Throws ScenarioError, whose
@@ -45,15 +46,16 @@ struct SweepPlan {
     std::map<std::string, Scenario>
         setups; ///< values of the field run.setup; their seeds are not used
     bool steadyState = false; ///< each timing study gets enough steps; see steady_state.h
-    /// False for sweeps of earlier releases, whose smaller clusters lack the stragglers of higher
-    /// ranks.
-    bool movesStragglers = true;
     std::optional<TrainingTarget> target; ///< of the results rounds_to_target and time_to_target_s
-    /// Runs with a target accuracy are also evaluated within their epochs. Like the next one, this
-    /// is false for sweeps of earlier releases.
+    /// Runs with a target accuracy are also evaluated within their epochs.
     bool evaluatesBySteps = false;
-    /// Each architecture gets what it gets as a variant in Compare, with equal samples.
-    bool adapts = false;
+    bool adapts = false; ///< a grid point is a TypedEdit; otherwise only its fields change
+    PathSet kept = {}; ///< with adapts: see TypedEdit
+    /// With adapts: assignments that turn the base into the scenario before its architecture was
+    /// chosen, so that each grid point is adapted afresh.
+    std::vector<std::string> adaptedFrom = {};
+    bool omitsRate = false; ///< the learning rate is the default of each varied optimizer
+    std::string whyClosed = {}; ///< if not empty, why no runs can be added to this stored sweep
     /// The built-in sweep whose question, tables and published values it shows; may be empty.
     std::string study = {};
     bool shapesLinks = false; ///< every run is measured on shaped links
@@ -61,8 +63,11 @@ struct SweepPlan {
 
 /// Reads "test_accuracy" or "squared_gradient_norm" with its value as typed. Throws ScenarioError.
 TrainingTarget sweepTarget(std::string_view name, const std::string& value);
-/// withWorkerCount() as this sweep applies it.
-Scenario resizedInSweep(const SweepPlan&, const Scenario&, int workers);
+/// Makes the plan adapt. `start` is its base before the architecture was chosen. All grid points
+/// get the layers and racks that one of their architectures needs.
+void startAdapting(SweepPlan&, const Scenario& start);
+/// That scenario of an adapting plan, with those layers and racks; otherwise the base.
+Scenario unadaptedBase(const SweepPlan&);
 /// The number of grid points; the values of one, the last axis fastest; and the one that has these
 /// values, nullopt: none has.
 std::size_t placesOf(const SweepPlan&);
@@ -112,9 +117,11 @@ std::string sweepText(const SweepPlan&);
 /// Reads what sweepText() wrote, or a sweep written by hand: {"ringside_sweep": 1, "scenario":
 /// {...} or a built-in name, "vary": {PATH: [...]}, "repeat": n, "simulate": false, "train":
 /// false, "looks": n, "setups": {NAME: {...}}, "steady_state": false, "target": {NAME: value},
-/// "evaluate_by_steps": false, "adapt": false, "shaped_links": false}.
-/// Throws ScenarioError.
+/// "evaluate_by_steps": false, "adapt": false, "keep": [PATH], "adapted_from": [PATH=VALUE],
+/// "shaped_links": false}. Throws ScenarioError.
 SweepPlan sweepFromText(std::string_view text);
+/// The same for the plan of runs that have happened: in a sweep's folder, or in a figure.
+SweepPlan storedSweepFromText(std::string_view text);
 
 struct BuiltInSweep {
     std::string_view name;

@@ -2,8 +2,9 @@
 // A sweep as JSON: written and read.
 #include "engine/scenario/schema/json_text.h"
 #include "engine/scenario/schema/quantity_parser.h"
-#include "engine/scenario/schema/recorded_scenario.h"
 #include "engine/scenario/schema/scenario_json.h"
+#include "engine/scenario/schema/scenario_migration.h"
+#include "engine/scenario/schema/synonyms.h"
 #include "engine/scenario/schema/typed_values.h"
 #include "engine/sweep/paper_sweeps.h"
 #include "engine/sweep/sweep_input.h"
@@ -21,13 +22,14 @@ using nlohmann::ordered_json;
 namespace {
 
 constexpr int mostRepeats = 10'000;
-constexpr std::array<std::string_view, 15> fieldNames{"ringside_sweep", "scenario", "vary",
+constexpr std::array<std::string_view, 17> fieldNames{"ringside_sweep", "scenario", "vary",
     "repeat", "simulate", "train", "looks", "setups", "steady_state", "move_stragglers", "target",
-    "evaluate_by_steps", "adapt", "study", "shaped_links"};
+    "evaluate_by_steps", "adapt", "keep", "adapted_from", "study", "shaped_links"};
 constexpr std::array<std::string_view, 2> targetNames{"test_accuracy", "squared_gradient_norm"};
 
-bool variesWorkers(const SweepPlan& plan) {
-    return std::ranges::count(plan.axes, "cluster.workers", &SweepAxis::path) > 0;
+bool variesAnyOf(const SweepPlan& plan, std::string_view paths) {
+    return std::ranges::any_of(
+        plan.axes, [&](const SweepAxis& axis) { return isListedIn(axis.path, paths); });
 }
 
 /// For a file without the key "study", as earlier releases wrote them.
@@ -35,9 +37,9 @@ std::string impliedStudy(const Scenario& base) {
     return std::ranges::count(builtInSweeps(), base.name, &BuiltInSweep::name) > 0 ? base.name : "";
 }
 
-Scenario baseOf(const json& value) {
+Scenario baseOf(const json& value, ScenarioSource source) {
     if (!value.is_string())
-        return scenarioFromJson(jsonText(value));
+        return scenarioFromSource(jsonText(value), source);
     for (const BuiltInScenario& builtIn : builtInScenarios())
         if (builtIn.name == value.get<std::string>())
             return scenarioFromJson(builtIn.text);
@@ -91,6 +93,44 @@ bool switchIn(const ordered_json& sweep, const char* name) {
     return *on;
 }
 
+std::vector<std::string> textsIn(const ordered_json& sweep, const char* name) {
+    const ordered_json list = sweep.value(name, ordered_json::array());
+    if (!list.is_array() || !std::ranges::all_of(list, &ordered_json::is_string))
+        throw ScenarioError(name, phrase("must be a list of strings"));
+    return list.get<std::vector<std::string>>();
+}
+
+bool omitsVariedRate(const SweepPlan& plan, json scenario) {
+    if (plan.adapts || !plan.setups.empty() || !scenario.is_object()
+        || !variesAnyOf(plan, "training.optimizer training.momentum")
+        || variesAnyOf(plan, "training.learning_rate"))
+        return false;
+    std::vector<Fault> known;
+    normalizeValue(scenario, "", known);
+    return !scenario.contains(json::json_pointer("/training/learning_rate"));
+}
+
+/// With scenario version 1, only a varied architecture was adapted, and no field followed another.
+void migrateStoredSweep(SweepPlan& plan, const json& scenario) {
+    constexpr int lastTableReader = 4;
+    if (plan.adapts && (!variesAnyOf(plan, kindPath) || variesAnyOf(plan, setupPath))) {
+        plan.adapts = false;
+        plan.base.training.epochBy = EpochBy::Samples;
+    }
+    if (plan.adapts && variesAnyOf(plan, "training.optimizer training.momentum"))
+        plan.kept.insert("training.learning_rate");
+    if (plan.adapts && variesAnyOf(plan, "training.batch"))
+        plan.kept.insert("cluster.compute");
+    if (plan.adapts && !plan.base.architecture.pieceBytes)
+        plan.base.architecture.pieceBytes
+            = scenario.value(json::json_pointer("/architecture/piece_bytes"), 32768.0);
+    if (plan.base.data.source == DataSource::Csv
+        && scenario.value(json::json_pointer("/data/reader"), json(1)) != lastTableReader)
+        plan.whyClosed = "its table was read by other rules";
+    if (plan.shapesLinks && !scenario.contains("unawaited_sends"))
+        plan.whyClosed = "its steps did not wait for their messages to leave";
+}
+
 } // namespace
 
 TrainingTarget sweepTarget(std::string_view name, const std::string& value) {
@@ -112,6 +152,8 @@ std::string sweepText(const SweepPlan& plan) {
     ordered_json out;
     out["ringside_sweep"] = 1;
     out["scenario"] = parsedJson<ordered_json>(scenarioToText(plan.base));
+    if (plan.omitsRate)
+        out["scenario"]["training"].erase("learning_rate");
     out["vary"] = ordered_json::object();
     for (const SweepAxis& axis : plan.axes) {
         ordered_json& values = out["vary"][axis.path] = ordered_json::array();
@@ -128,8 +170,6 @@ std::string sweepText(const SweepPlan& plan) {
         out["shaped_links"] = true;
     if (plan.steadyState)
         out["steady_state"] = true;
-    if (plan.movesStragglers && variesWorkers(plan))
-        out["move_stragglers"] = true;
     if (const auto& target = plan.target)
         out["target"][std::string(targetNames[static_cast<std::size_t>(target->kind)])]
             = target->value;
@@ -137,6 +177,10 @@ std::string sweepText(const SweepPlan& plan) {
         out["evaluate_by_steps"] = true;
     if (plan.adapts)
         out["adapt"] = true;
+    if (plan.adapts && !plan.kept.empty())
+        out["keep"] = plan.kept;
+    if (plan.adapts && !plan.adaptedFrom.empty())
+        out["adapted_from"] = plan.adaptedFrom;
     if (plan.study != impliedStudy(plan.base))
         out["study"] = plan.study;
     if (plan.looks > 1)
@@ -146,9 +190,11 @@ std::string sweepText(const SweepPlan& plan) {
     return jsonText(out, 2) + '\n';
 }
 
-SweepPlan sweepFromText(std::string_view text) {
+namespace {
+
+ordered_json sweepObject(std::string_view text) {
     std::vector<Fault> duplicates;
-    const auto value = parseUserJson<ordered_json>(text, &duplicates);
+    auto value = parseUserJson<ordered_json>(text, &duplicates);
     if (!duplicates.empty())
         throw ScenarioError(std::move(duplicates));
     if (!value.is_object() || wholeNumberIn(value.value("ringside_sweep", ordered_json())) != 1)
@@ -158,9 +204,16 @@ SweepPlan sweepFromText(std::string_view text) {
     for (const auto& [name, field] : value.items())
         if (std::ranges::find(fieldNames, name) == fieldNames.end())
             throw ScenarioError(name.substr(0, 40), phrase("is not a field of a sweep"));
+    return value;
+}
+
+SweepPlan readSweep(std::string_view text, bool isStored) {
+    const ordered_json value = sweepObject(text);
+    const json scenario = parsedJson(jsonText(value.value("scenario", ordered_json::object())));
     SweepPlan plan;
-    if (value.contains("scenario"))
-        plan.base = baseOf(parsedJson(jsonText(value["scenario"])));
+    plan.adapts = switchIn(value, "adapt");
+    const ScenarioSource source{.isRecorded = isStored, .isLiteral = !plan.adapts};
+    plan.base = baseOf(scenario, source);
     if (value.contains("vary"))
         plan.axes = axesOf(value["vary"]);
     if (value.contains("repeat"))
@@ -169,7 +222,7 @@ SweepPlan sweepFromText(std::string_view text) {
         plan.looks = countOf("looks", value["looks"]);
     if (value.contains("setups"))
         for (const auto& [name, setup] : value["setups"].items())
-            plan.setups[name] = baseOf(parsedJson(jsonText(setup)));
+            plan.setups[name] = baseOf(parsedJson(jsonText(setup)), {isStored, true});
     if (const ordered_json target = value.value("target", ordered_json()); !target.is_null()) {
         const bool isOne = target.is_object() && target.size() == 1;
         plan.target = sweepTarget(isOne ? target.begin().key() : "",
@@ -186,9 +239,23 @@ SweepPlan sweepFromText(std::string_view text) {
     if (!study.is_string())
         throw ScenarioError("study", phrase("must be the name of a built-in sweep, or empty"));
     plan.study = study;
-    plan.adapts = switchIn(value, "adapt");
-    plan.movesStragglers = switchIn(value, "move_stragglers") || !variesWorkers(plan);
+    for (const std::string& path : textsIn(value, "keep"))
+        plan.kept.insert(path);
+    plan.adaptedFrom = textsIn(value, "adapted_from");
+    plan.omitsRate = omitsVariedRate(plan, scenario);
+    if (isStored && scenario.is_object() && scenario.value("ringside", json()) == 1)
+        migrateStoredSweep(plan, scenario);
     return plan;
+}
+
+} // namespace
+
+SweepPlan sweepFromText(std::string_view text) {
+    return readSweep(text, false);
+}
+
+SweepPlan storedSweepFromText(std::string_view text) {
+    return readSweep(text, true);
 }
 
 } // namespace ringside

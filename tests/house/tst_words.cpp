@@ -98,7 +98,8 @@ void Words::theTopLevelHasNoStrayFile() {
     if (tracked.isEmpty())
         QSKIP("needs a Git checkout");
     QCOMPARE(tracked.simplified(),
-        ".ci .clang-format .clang-tidy .flake8 .github .gitignore ARCHITECTURE.md CITATION.cff "
+        ".ci .clang-format .clang-tidy .flake8 .github .gitignore ARCHITECTURE.md CHANGELOG.md "
+        "CITATION.cff "
         "CMakeLists.txt CMakePresets.json LICENSE README.md app engine packaging resources tests "
         "translations views");
 }

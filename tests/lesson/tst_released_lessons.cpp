@@ -13,15 +13,28 @@ using namespace ringside;
 
 namespace {
 
-std::vector<Lesson> releasedLessons() {
-    return readLessonsIn(sourcePath("tests/lesson/released").toStdString());
-}
-
 Lesson currentLesson(const std::string& name, std::string_view language = "en") {
     for (const BuiltInLesson& lesson : builtInLessons())
         if (lesson.name == name)
             return readBuiltInLesson(lesson, language);
     return {};
+}
+
+/// Their runs state the former defaults that the current lesson has had to state since.
+std::vector<Lesson> releasedLessons() {
+    std::vector<Lesson> lessons = readLessonsIn(sourcePath("tests/lesson/released").toStdString());
+    const std::vector<std::pair<std::string, std::string>> formerDefaults{
+        {"architecture.activation_window", "false"}, {"training.epoch_by", "\"rounds\""}};
+    for (Lesson& old : lessons) {
+        const Lesson current = currentLesson(old.name);
+        for (LessonRun& run : old.runs)
+            for (const auto& former : formerDefaults)
+                if (const LessonRun* now = current.run(run.name); now
+                    && std::ranges::count(now->fields, former)
+                        > std::ranges::count(run.fields, former))
+                    run.fields.insert(run.fields.begin(), former);
+    }
+    return lessons;
 }
 
 /// Everything in a lesson file that can affect the points of answers to `earlier`.

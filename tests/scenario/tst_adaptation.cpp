@@ -118,9 +118,6 @@ private slots:
         };
         QVERIFY(note(Kind::Sharded, "model.layers", Reason::UnequalUnits));
         QVERIFY(note(Kind::Pipeline, "training.batch", Reason::OtherGlobalBatch));
-        QVERIFY(note(Kind::Pipeline, "cluster.compute", Reason::UnscaledCompute));
-        QVERIFY(note(Kind::EagerSolo, "training.epoch_by", Reason::EpochInRounds));
-        QVERIFY(note(Kind::PsAsync, "architecture.quota", Reason::StepsPerWorker));
     }
 
     void onlyPreferredValuesYield() {

@@ -49,7 +49,7 @@ Scenario withSlowWorker() {
 }
 
 SweepPlan typedPlan(SweepForm& form, const QString& field, const QString& values) {
-    form.setBase(withSlowWorker());
+    form.setBase(ScenarioRequest(withSlowWorker()));
     auto* list = form.findChild<QComboBox*>();
     list->setCurrentText(field);
     form.findChild<QLineEdit*>({}, Qt::FindDirectChildrenOnly)->setText(values);
@@ -106,9 +106,8 @@ private slots:
             const AdaptedVariants compared = adaptVariants(
                 ScenarioRequest(withSlowWorker()), {{}, {.architecture = row.kind}});
             QCOMPARE(points.size(), std::size_t(2));
-            Scenario ring = points[0].scenario; // the tree's chunks have no effect on it
-            ring.architecture.pieceBytes = ArchitectureSettings().pieceBytes;
-            QCOMPARE(scenarioToText(ring), scenarioToText(compared.variants[0].scenario));
+            QCOMPARE(
+                scenarioToText(points[0].scenario), scenarioToText(compared.variants[0].scenario));
             QCOMPARE(
                 scenarioToText(points[1].scenario), scenarioToText(compared.variants[1].scenario));
         }

@@ -271,19 +271,6 @@ private slots:
         }
     }
 
-    /// Their definitions lack "move_stragglers", and a resumed sweep must continue its own table.
-    void sweepsOfEarlierReleasesDropMissingStragglers() {
-        SweepPlan plan = smallPlan();
-        plan.base.cluster.stragglers = {{.worker = 3, .factor = 2}};
-        const auto stragglersAtTwo = [](const SweepPlan& stored) {
-            return scenarioAt(sweepFromText(sweepText(stored)), {"ring", "2"}).cluster.stragglers;
-        };
-        QCOMPARE(stragglersAtTwo(plan).size(), std::size_t{1});
-        plan.movesStragglers = false;
-        QVERIFY(sweepText(plan).find("move_stragglers") == std::string::npos);
-        QVERIFY(stragglersAtTwo(plan).empty());
-    }
-
     void refusesAnotherTable() {
         QTemporaryDir folder;
         const std::string path = folder.filePath("t.csv").toStdString();

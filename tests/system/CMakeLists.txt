@@ -25,7 +25,7 @@ if(TARGET ringside)
   add_dependencies(tst_window ringside command-line)
   ringside_test(sweep_window SOURCES command_line.cpp LINK views-compare LABELS system)
   add_dependencies(tst_sweep_window command-line)
-  foreach(name live_model shared_quantities same_variants one_answer)
+  foreach(name live_model shared_quantities same_variants same_routes one_answer)
     ringside_test(${name} SOURCES command_line.cpp LINK views-window views-playground LABELS system)
     add_dependencies(tst_${name} command-line)
   endforeach()
@@ -63,6 +63,7 @@ foreach(name real_clusters every_setting local_steps learning_results shared_dat
   ringside_python_test(${name})
 endforeach()
 set_tests_properties(shaped_links shaped_sweeps PROPERTIES RUN_SERIAL ON) # other tests would disturb them
+ringside_python_test(command_line_routes FILE test_same_routes.py)
 foreach(name python_allreduce python_training python_checker torchrun torchrun_mistakes torchrun_gpus
     torchrun_training torchrun_verdicts)
   ringside_python_test(${name})

@@ -6,11 +6,10 @@ import json
 import math
 import os
 import re
-import sqlite3
 import struct
 import sys
 import unittest
-from contextlib import closing, suppress
+from contextlib import suppress
 
 from mutants import python_with_numpy
 from test_architectures import Case
@@ -59,25 +58,6 @@ class LocalSgd(Case):
             self.assertLess(result["evaluations"][-1]["replica_spread"], 1e-6)
             weights.add(result["weights_sha256"])
         self.assertEqual(len(weights), 4)
-
-    def test_stored_runs_and_sweeps_keep_the_earlier_rule(self):
-        self.cli("simulate diloco --set period=500 --record old.ringside")
-        with closing(sqlite3.connect(self.folder / "old.ringside")) as file, file:
-            file.execute("UPDATE scenario SET json = json_remove(json, '$.earlier_rules')")
-        self.assertEqual(self.averages(self.json("simulate old.ringside")), 10)
-        self.assertIn("earlier_rules=false", self.cli("predict old.ringside").stderr)
-
-        command = "sweep diloco --simulate --vary period=25,500 --out s"
-        self.cli(command)
-        plan = json.loads((self.folder / "s/sweep.json").read_text())
-        del plan["scenario"]["earlier_rules"]
-        (self.folder / "s/sweep.json").write_text(json.dumps(plan))
-        self.cli(command + " --resume --repeat 2")
-        self.cli("sweep --resume --repeat 3 --out s")
-        self.cli("sweep --resume --set earlier_rules=false --repeat 4 --out s", 2)
-        times = [row["cluster_s"] for row in self.rows("s/sweep.csv")]
-        self.assertNotEqual(times[0], times[1])
-        self.assertEqual(times[2:], 4 * times[:1])
 
 
 class Federated(Trained):

@@ -55,7 +55,6 @@ struct ChosenValues {
     }
     bool isPossible() const { return hasRacks ? allowsRacks() : architecture != "hierarchical"; }
     QString layers() const { return isDeep ? "[196,64,64,64,64,64,64,64,10]" : "[196,64,10]"; }
-    double gradientBytes() const { return 4 * (197 * 64 + (isDeep ? 6 * 65 * 64 : 0) + 65 * 10); }
     QString ringScenario() const {
         return QString(
             R"({"ringside": 1, "architecture": {"kind": "ring"}, "cluster": {"workers": %1,
@@ -175,11 +174,8 @@ class FairComparison : public QObject {
         if (!file.open(QIODevice::WriteOnly) || file.write(values.ringScenario().toUtf8()) < 0
             || !file.flush())
             return NAN;
-        QStringList arguments{"simulate", "ring.json", "--architecture", values.architecture,
+        const QStringList arguments{"simulate", "ring.json", "--architecture", values.architecture,
             "--set", "model.layers=" + values.layers(), "--json"};
-        if (values.architecture == "tree") // the lists pipeline it, unlike the command line
-            arguments << "--set"
-                      << QString("piece_bytes=%1").arg(treeChunkBytes(values.gradientBytes()));
         return m_cli->call(arguments).json()["whole_epoch_s"].toDouble(NAN);
     }
 

@@ -190,9 +190,8 @@ void ComparePage::setCurrent(const ScenarioRequest& current) {
         && supports(before.scenario(), Capability::Reconfiguration) && !m_comparison.running()
         && !m_sweep.isOpen())
         return showHeadlinePair();
-    const Scenario scenario = withoutPython(current.adapted().scenario);
     if (m_form)
-        m_form->setBase(scenario);
+        m_form->setBase(current);
     const bool hasRuns = !m_comparison.queue().rows().empty();
     if (m_sweep.isOpen() || (hasRuns && !isVisible()))
         refresh();
@@ -359,8 +358,7 @@ void ComparePage::showGrid(const std::optional<SweepPlan>& plan) {
         m_grid = true;
         m_toolbar->setSeeds(plan ? plan->repeats : defaultSeeds);
         settings.source = plan ? runSourceOf(*plan) : settings.source;
-        plan ? m_form->setPlan(*plan)
-             : m_form->setBase(withoutPython(m_current.adapted().scenario));
+        plan ? m_form->setPlan(*plan) : m_form->setBase(m_current);
     });
 }
 

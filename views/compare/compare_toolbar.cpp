@@ -126,8 +126,8 @@ void CompareToolbar::fillEarlierSweeps(QMenu* menu) {
         = QDir(m_sweeps).entryInfoList(QDir::Dirs | QDir::NoDotAndDotDot, QDir::Time);
     for (const QFileInfo& folder : folders.mid(0, maxListed))
         try {
-            const SweepPlan plan
-                = sweepFromText(fileText(folder.filePath().toStdString() + "/sweep.json", 1 << 20));
+            const SweepPlan plan = storedSweepFromText(
+                fileText(folder.filePath().toStdString() + "/sweep.json", 1 << 20));
             menu->addAction(QStringLiteral("%1, %2").arg(sweepTitle(plan).replace(u'&', "&&"),
                                 QLocale().toString(folder.lastModified(), QLocale::ShortFormat)),
                 this, [this, folder] { emit sweepChosen(folder.filePath()); });

@@ -2,6 +2,7 @@
 #include "views/compare/variant_bar.h"
 
 #include "engine/base/error.h"
+#include "engine/scenario/adaptation/typed_edit.h"
 #include "engine/scenario/code/python_code.h"
 #include "engine/scenario/schema/scenario_json.h"
 #include "engine/scenario/workload.h"
@@ -318,7 +319,10 @@ void VariantBar::showAllSettings(std::size_t index) {
     connect(buttons, &QDialogButtonBox::rejected, dialog, &QDialog::reject);
     connect(
         settings, &MoreSettings::edited, this, [this, index, settings](const Scenario& changed) {
-            edit(index, [&](Scenario& scenario) { scenario = changed; });
+            edit(index, [&](Scenario& scenario) {
+                scenario = withDependentValues(
+                    ScenarioRequest(scenario), scenario, changed, changedPaths(scenario, changed));
+            });
             settings->show(m_comparison.entries()[index].scenario);
         });
     settings->show(m_comparison.entries()[index].scenario);

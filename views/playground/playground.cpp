@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/playground/playground.h"
 
+#include "engine/scenario/adaptation/typed_edit.h"
 #include "engine/scenario/schema/json_text.h"
 #include "engine/scenario/schema/scenario_json.h"
 #include "engine/scenario/workload.h"
@@ -83,9 +84,9 @@ ComparedSetup editedSetup(const Json& request, QStringList& warnings) {
     if (request.contains("slow"))
         choices = choices.withEdit(shown, withNextSlowdown(shown, request.at("slow")));
     if (request.contains("set")) {
-        const Scenario edited = withSetting(shown, request.at("set").get<std::string>());
-        choices = choices.withEdit(shown, edited);
-        warnings = unusedFieldTexts(shown, edited);
+        const std::vector<std::string> typed{request.at("set").get<std::string>()};
+        choices = withTypedEdit(choices, {typed});
+        warnings = unusedFieldTexts(shown, withUncheckedSettings(shown, typed));
     }
     if (request.contains("baselineEntry"))
         return ComparedSetup(

@@ -110,7 +110,7 @@ void SetupPanel::makeControls(QVBoxLayout* column) {
 void SetupPanel::addFact(QVBoxLayout* column, const char* path) {
     const ScenarioField* field = scenarioField(QLatin1String(path));
     auto* editor = new FieldEditor(*field, fieldPreview(), this);
-    connect(editor, &FieldEditor::edited, this, &SetupPanel::send);
+    connect(editor, &FieldEditor::edited, this, &SetupPanel::edited);
     column->addWidget(editor);
     m_facts.push_back(editor);
 }
@@ -154,7 +154,7 @@ MoreSettings* SetupPanel::moreSettings() {
     m_more = new MoreSettings(fieldPreview(), m_moreButton->parentWidget());
     m_more->hide();
     m_morePlace->addWidget(m_more);
-    connect(m_more, &MoreSettings::edited, this, &SetupPanel::send);
+    connect(m_more, &MoreSettings::edited, this, &SetupPanel::edited);
     return m_more;
 }
 
@@ -228,7 +228,7 @@ void SetupPanel::connectControls() {
         const Scenario changed = withBatchPerWorker(m_scenario, batch);
         const QString error = editError(m_scenario, m_preview(changed));
         if (error.isEmpty())
-            return send(changed);
+            return emit edited(changed);
         showBatch();
         m_note->setText(error);
         m_note->show();
@@ -236,19 +236,8 @@ void SetupPanel::connectControls() {
     });
 }
 
-/// The compute time follows an edit of the batch.
-Scenario SetupPanel::withComputeTime(const Scenario& edited) const {
-    const bool isBatch = edited.training.batch != m_scenario.training.batch
-        && changedPaths(m_scenario, edited) == PathSet{"training.batch"};
-    return isBatch ? withScaledBatch(m_scenario, edited.training.batch) : edited;
-}
-
 EditPreview SetupPanel::fieldPreview() const {
-    return [this](const Scenario& edited) { return m_preview(withComputeTime(edited)); };
-}
-
-void SetupPanel::send(const Scenario& scenario) {
-    emit edited(withComputeTime(scenario));
+    return [this](const Scenario& edited) { return m_preview(edited); };
 }
 
 void SetupPanel::setScenario(const Scenario& scenario, const Measurements& measurements) {

@@ -60,9 +60,7 @@ private:
     void showBatch();
     void showFacts();
     void showFaults();
-    Scenario withComputeTime(const Scenario& edited) const;
     EditPreview fieldPreview() const;
-    void send(const Scenario& scenario);
 
     EditPreview m_preview = std::identity();
     Scenario m_scenario;

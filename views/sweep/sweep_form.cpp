@@ -2,8 +2,9 @@
 #include "views/sweep/sweep_form.h"
 
 #include "engine/base/error.h"
-#include "engine/scenario/adaptation/variant.h"
+#include "engine/scenario/adaptation/typed_edit.h"
 #include "engine/scenario/architectures.h"
+#include "engine/scenario/code/python_code.h"
 #include "engine/scenario/workload.h"
 #include "engine/setup/scenario_field.h"
 #include "engine/sweep/paper_sweeps.h"
@@ -74,20 +75,13 @@ SweepAxis enteredAxis(
     return sweepAxisOf(path, values);
 }
 
-/// With the model and the cluster that any of the varied architectures needs, as in Compare.
-Scenario sharedBase(const SweepPlan& plan) {
-    const auto axis = std::ranges::find(plan.axes, kindPath, &SweepAxis::path);
-    if (axis == plan.axes.end())
-        return plan.base;
-    std::vector<Variant> variants;
-    for (const Architecture& row : catalog())
-        if (std::ranges::count(axis->values, row.id) > 0)
-            variants.push_back({.architecture = row.kind});
-    const AdaptedVariants adapted = adaptVariants(ScenarioRequest(plan.base), variants);
-    Scenario base = plan.base;
-    for (const Adjustment& adjustment : adapted.shared.adjustments)
-        copySetting(adjustment.path, adapted.shared.scenario, base);
-    return base;
+/// A scenario of which the request's result is the adaptation, so that it can be adapted afresh.
+Scenario startOf(const ScenarioRequest& request, const SweepPlan& plan) {
+    const Scenario start = withoutPython(request.scenario());
+    const TypedEdit choice{{}, request.architecture(), plan.kept, true};
+    return withTypedEdit(ScenarioRequest(start), choice).adapted().scenario == plan.base
+        ? start
+        : plan.base;
 }
 
 /// What is wrong, with fields named as the set-up names them.
@@ -147,8 +141,9 @@ SweepForm::SweepForm(QWidget* parent)
     column->addStretch();
 }
 
-void SweepForm::setBase(const Scenario& scenario) {
-    m_base = scenario;
+void SweepForm::setBase(const ScenarioRequest& request) {
+    m_request = request;
+    m_base = withoutPython(request.adapted().scenario);
     m_loaded.reset();
     check();
 }
@@ -188,19 +183,21 @@ SweepPlan SweepForm::written() const {
         plan.axes.push_back(enteredAxis(field.toStdString(), values, m_loaded));
     }
     plan.simulate = !m_trains;
-    plan.adapts = !m_loaded || m_loaded->adapts;
     if (m_loaded) {
         plan.target = m_loaded->target;
         plan.study = m_loaded->study;
         plan.shapesLinks = m_loaded->shapesLinks;
         plan.evaluatesBySteps = m_loaded->evaluatesBySteps;
-    } else {
-        plan.base = sharedBase(plan);
+        plan.adapts = m_loaded->adapts;
+        plan.kept = m_loaded->kept;
+        plan.adaptedFrom = m_loaded->adaptedFrom;
+        plan.omitsRate = m_loaded->omitsRate && plan.axes == m_loaded->axes;
+        if (plan.adapts && plan.axes != m_loaded->axes)
+            startAdapting(plan, unadaptedBase(plan));
+    } else if (supports(m_base, Capability::Reconfiguration)) {
+        plan.kept = m_request.editedOptions();
+        startAdapting(plan, startOf(m_request, plan));
     }
-    if (ComputeSettings& compute = plan.base.cluster.compute;
-        variesBatchAtFixedTime(plan) && plan.setups.empty() && compute.kind == ComputeKind::Fixed)
-        compute
-            = {.kind = ComputeKind::PerSample, .seconds = compute.seconds / m_base.training.batch};
     plan.steadyState = !supports(m_base, Capability::Training)
         && std::ranges::count(plan.axes, "training.steps", &SweepAxis::path) == 0;
     return plan;

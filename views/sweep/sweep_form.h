@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/scenario/adaptation/scenario_request.h"
 #include "engine/sweep/sweep_plan.h"
 
 #include <QWidget>
@@ -21,7 +22,7 @@ public:
     explicit SweepForm(QWidget* parent = nullptr);
 
     /// The scenario that the grid changes.
-    void setBase(const Scenario& scenario);
+    void setBase(const ScenarioRequest& request);
     void setPlan(const SweepPlan& plan);
     /// Fields that only affect training have no effect on a simulation of the timing.
     void setTrains(bool trains);
@@ -39,6 +40,7 @@ private:
     void check();
     SweepPlan written() const;
 
+    ScenarioRequest m_request;
     Scenario m_base;
     std::optional<SweepPlan> m_loaded; ///< of setPlan(), whose runs stay as they are defined
     std::map<std::string, Scenario> m_setups;

@@ -64,7 +64,7 @@ std::string textInFolder(const QString& folder, const char* name) {
 
 SweepResults readSweepFolder(const QString& folder, bool readRunFiles) {
     SweepResults found;
-    found.setPlan(sweepFromText(textInFolder(folder, "sweep.json")));
+    found.setPlan(storedSweepFromText(textInFolder(folder, "sweep.json")));
     found.rows = sweepRows(folder.toStdString(), found.plan, &found.fault, readRunFiles);
     found.means = sweepMeans(found.plan, found.rows);
     if (QDir(folder).exists(QLatin1String(notesName)))

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/window/fork_dialog.h"
 
-#include "engine/scenario/cluster/compute_times.h"
+#include "engine/fork/fork.h"
 #include "engine/scenario/schema/json_text.h"
 #include "engine/scenario/schema/scenario_json.h"
 #include "engine/words/catalog_words.h"
@@ -124,15 +124,14 @@ ForkDialog::Choice ForkDialog::chosen() const {
         choice.settings = m_other->text().trimmed();
     try {
         if (!choice.settings.isEmpty())
-            choice.scenario = withSetting(m_parent.scenario, choice.settings.toStdString());
+            choice.scenario
+                = withForkSettings(m_parent.scenario, {{choice.settings.toStdString()}});
         else if (m_other->isEnabled())
             choice.fault = tr("Enter a field and its new value, such as cluster.latency_s=0.001.");
     } catch (const ScenarioError& error) {
         choice.fault = errorText(error.faults().front());
     }
     const Scenario& parent = m_parent.scenario;
-    if (const int batch = choice.scenario.training.batch; batch != parent.training.batch)
-        choice.scenario.cluster.compute = withScaledBatch(parent, batch).cluster.compute;
     if (choice.fault.isEmpty()
         && (choice.scenario.model != parent.model || choice.scenario.data != parent.data
             || choice.scenario.seed != parent.seed))

@@ -3,6 +3,7 @@
 
 #include "engine/answer/run_baseline.h"
 #include "engine/answer/short_simulation.h"
+#include "engine/scenario/adaptation/typed_edit.h"
 #include "engine/scenario/code/script_trace.h"
 #include "engine/scenario/equivalence.h"
 #include "engine/scenario/schema/scenario_json.h"
@@ -254,11 +255,11 @@ const Scenario& SetupEdits::shown() const {
 }
 
 Scenario SetupEdits::preview(const Scenario& edited) const {
-    return request().withEdit(shown(), edited).interactive();
+    return withFieldEdit(request(), shown(), edited).interactive();
 }
 
 void SetupEdits::edit(const Scenario& edited) {
-    choose(request().withEdit(shown(), edited));
+    choose(withFieldEdit(request(), shown(), edited));
 }
 
 void SetupEdits::choose(const ScenarioRequest& chosen) {

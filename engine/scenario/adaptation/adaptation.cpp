@@ -201,18 +201,11 @@ std::vector<Fault> errorsOf(const Scenario& scenario) {
                                                                             : errors;
 }
 
-Adaptation adaptWith(const Scenario& requested, ArchitectureKind kind,
+Adaptation adaptWith(const Scenario& original, ArchitectureKind kind,
     const AdaptationOptions& options, bool showsPurpose, const PathSet& fixed) {
     const AdaptationScope scope = options.scope;
-    Scenario original = requested;
-    if (options.base && kind != requested.architecture.kind) {
-        original.training.batch = options.base->training.batch;
-        original.cluster.compute = options.base->cluster.compute;
-    }
     AdaptationDraft draft(original, kind, fixed, options.samplesPerWorker);
     Scenario& scenario = draft.scenario();
-    scenario.training.batch = requested.training.batch;
-    scenario.cluster.compute = requested.cluster.compute;
     const ArchitectureKind own = original.architecture.kind;
     if (kind != own)
         draft.set("python", scenario.python, std::nullopt, AdaptationReason::Unsupported);
@@ -295,12 +288,12 @@ Adaptation adapt(
     return result;
 }
 
-Adaptation withRequirements(const Scenario& scenario, ArchitectureKind kind) {
-    const PathSet nothingFixed;
-    AdaptationDraft draft(scenario, scenario.architecture.kind, nothingFixed);
+Adaptation withRequirements(const Scenario& scenario, ArchitectureKind kind, const PathSet& fixed) {
+    AdaptationDraft draft(scenario, scenario.architecture.kind, fixed);
     ClusterSettings& cluster = draft.scenario().cluster;
-    if (topologyOf(kind) == Topology::Racks && cluster.racks == 1 && !cluster.gpusPerNode) {
-        draft.set("cluster.racks", cluster.racks, 2, AdaptationReason::Racks);
+    if (topologyOf(kind) == Topology::Racks && !cluster.gpusPerNode) {
+        draft.set(
+            "cluster.racks", cluster.racks, std::max(2, cluster.racks), AdaptationReason::Racks);
         addUplink(draft);
     }
     addRequiredLayers(draft, kind);

@@ -31,6 +31,7 @@ enum class AdaptationReason : std::uint8_t {
     GlobalBatch,
     ComputeTime,
     UpdateSize,
+    Optimizer,
     Quorum,
     SteadyState,
     ActivationMemory,
@@ -40,7 +41,6 @@ enum class AdaptationReason : std::uint8_t {
     UnequalStages,
     UnequalUnits,
     OtherGlobalBatch,
-    UnscaledCompute,
     TooFewSteps,
     OtherSplit,
     Count
@@ -62,9 +62,6 @@ struct AdaptationOptions {
     PathSet required; ///< never adjusted
     /// Adjusted only if the scenario would otherwise be invalid; earlier ones take precedence.
     std::vector<std::string> preferred;
-    /// The scenario before the user's values, if their batch size and compute time are meant for
-    /// the new architecture. Its global batch and time per sample are then the ones to keep.
-    const Scenario* base = nullptr;
     /// Another number of workers; see withWorkerCount(). Below the scope Full, a split model keeps
     /// its replicas, or else a transformer its split. Only the racks and the split can cause
     /// errors.
@@ -88,8 +85,8 @@ struct Adaptation {
 Adaptation adapt(const Scenario& scenario, ArchitectureKind kind, const AdaptationOptions& = {});
 
 /// The scenario with the layers and racks that an architecture needs at any number of workers.
-/// It keeps its own architecture.
-Adaptation withRequirements(const Scenario&, ArchitectureKind);
+/// It keeps its own architecture, and the `fixed` fields.
+Adaptation withRequirements(const Scenario&, ArchitectureKind, const PathSet& fixed = {});
 
 /// The value that gives each gradient the same weight under another architecture. Linear scaling
 /// multiplies the rate of a mean gradient by the workers, but divides an asynchronous server's.

@@ -22,6 +22,7 @@ const char* reasonText(AdaptationReason reason) {
         "The compute time is proportional to the batch size.",
         "An asynchronous server applies each gradient alone, where the others apply the mean. This "
         "gives a gradient the same weight in both.",
+        "The learning rate must suit the optimizer.",
         "A quorum of all workers would wait for every straggler.",
         "A timing study needs this many steps to reach its steady state.",
         "Sharding does not divide the activations, which are too large for a GPU without "
@@ -31,7 +32,6 @@ const char* reasonText(AdaptationReason reason) {
         "The stages have different numbers of layers, so the longest one sets the pace.",
         "One layer holds most of the weights, so sharding saves little memory.",
         "The global batch differs from that of the original scenario, which changes the training.",
-        "The batch size changed but its compute time did not, so a sample costs less or more.",
         "These steps are too few for the steady state, so the epoch time is inexact.",
         "These workers do not hold whole replicas of the usual size, so the model is split "
         "differently.",

@@ -40,10 +40,15 @@ std::string optimizerKey(const TrainingSettings& training) {
         : "adam";
 }
 
+bool needsSameRate(const TrainingSettings& a, const TrainingSettings& b) {
+    return a.optimizer == Optimizer::Sgd && b.optimizer == Optimizer::Sgd
+        && momentumRateFactor(a) == momentumRateFactor(b);
+}
+
 double usualLearningRate(const Scenario& scenario, const Scenario& origin) {
     const TrainingSettings &own = scenario.training, &first = origin.training;
     double rate = usualAdamRate(scenario);
-    if (optimizerKey(own) == optimizerKey(first))
+    if (optimizerKey(own) == optimizerKey(first) || needsSameRate(own, first))
         rate = first.learningRate;
     else if (own.optimizer == Optimizer::Sgd)
         rate = withOneDigit(momentumRateFactor(own)

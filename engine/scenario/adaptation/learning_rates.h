@@ -10,6 +10,9 @@ namespace ringside {
 /// Equal for settings that need the same learning rate: SGD by its momentum, and Adam with AdamW.
 std::string optimizerKey(const TrainingSettings&);
 
+/// Whether both are SGD, with too little momentum to need a lower rate.
+bool needsSameRate(const TrainingSettings&, const TrainingSettings&);
+
 /// The learning rate that the optimizer of `scenario` starts with, when it replaces that of
 /// `origin`. It is a rule of thumb that trains stably, not a tuned value.
 double usualLearningRate(const Scenario& scenario, const Scenario& origin);

@@ -152,19 +152,12 @@ int batchFor(AdaptationDraft& draft, bool splitsBatch) {
 }
 
 void scaleComputeTime(AdaptationDraft& draft) {
-    constexpr double picoseconds = 1e12; // rounding to the clock's unit makes scaling reversible
     Scenario& scenario = draft.scenario();
-    const Scenario& original = draft.original();
-    if (scenario.training.batch == original.training.batch
-        || scenario.cluster.compute.kind == ComputeKind::PerSample)
-        return;
-    ComputeSettings compute
-        = (draft.isFixed("cluster.compute") ? original : scenario).cluster.compute;
-    multiplyTimes(compute, static_cast<double>(scenario.training.batch) / original.training.batch);
-    compute.seconds = std::round(compute.seconds * picoseconds) / picoseconds;
-    draft.noteIf(!draft.set("cluster.compute", scenario.cluster.compute, compute,
-                     AdaptationReason::ComputeTime),
-        AdaptationReason::UnscaledCompute);
+    Scenario timed = scenario;
+    timed.training.batch = draft.original().training.batch;
+    draft.set("cluster.compute", scenario.cluster.compute,
+        withScaledBatch(timed, scenario.training.batch).cluster.compute,
+        AdaptationReason::ComputeTime);
 }
 
 void keepGlobalBatch(AdaptationDraft& draft, bool splitsBatch) {

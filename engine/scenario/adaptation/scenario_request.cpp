@@ -315,6 +315,14 @@ bool ScenarioRequest::isEdited(const std::string& path) const {
     return std::ranges::count(m_edited, path) > 0;
 }
 
+PathSet ScenarioRequest::editedOptions() const {
+    PathSet paths;
+    for (const std::string& path : m_edited)
+        if (path.starts_with("architecture.") && !m_layoutEdits.contains(path))
+            paths.insert(path);
+    return paths;
+}
+
 Scenario ScenarioRequest::interactive() const {
     Scenario plain = adapted().scenario;
     if (!outlivesWorkers(m_architecture) || m_kept.contains(deathPath) || isEdited(deathPath)
@@ -331,7 +339,11 @@ double ScenarioRequest::learningRateFor(const TrainingSettings& optimizer) const
         return m_scenario.training.learningRate;
     Scenario changed = m_scenario;
     changed.training = optimizer;
-    return m_rates.contains(key) ? m_rates.at(key) : usualLearningRate(changed, m_origin);
+    if (m_rates.contains(key))
+        return m_rates.at(key);
+    return needsSameRate(changed.training, m_scenario.training)
+        ? m_scenario.training.learningRate
+        : usualLearningRate(changed, m_origin);
 }
 
 void ScenarioRequest::rememberRate(const Scenario& replaced) {
@@ -344,7 +356,8 @@ bool ScenarioRequest::isChanged() const {
     return m_globalBatch > 0 || interactive() != reset().interactive();
 }
 
-ScenarioRequest ScenarioRequest::withArchitecture(ArchitectureKind kind) const {
+ScenarioRequest ScenarioRequest::withArchitecture(
+    ArchitectureKind kind, const PathSet& fixed) const {
     if (kind == m_architecture)
         return *this;
     Scenario next = m_scenario;
@@ -352,6 +365,7 @@ ScenarioRequest ScenarioRequest::withArchitecture(ArchitectureKind kind) const {
     if (!spansRacks(kind) || racksForWorkers(cluster, false) == 1)
         setRacks(cluster, 1);
     if (topologyOf(kind) == Topology::Racks && cluster.racks == 1 && !cluster.gpusPerNode
+        && !fixed.contains("cluster.racks")
         && cluster.bandwidthBitsPerS == m_origin.cluster.bandwidthBitsPerS) {
         cluster.racks = m_origin.cluster.racks;
         cluster.betweenRacks = m_origin.cluster.betweenRacks;
@@ -359,7 +373,7 @@ ScenarioRequest ScenarioRequest::withArchitecture(ArchitectureKind kind) const {
     // A loaded scenario suits its own architecture.
     if (kind != m_origin.architecture.kind || next.model != m_origin.model
         || !haveSameRacks(next, m_origin))
-        next = withRequirements(next, kind).scenario;
+        next = withRequirements(next, kind, fixed).scenario;
     ScenarioRequest request = withValues(next, {});
     request.m_architecture = kind;
     return request;
@@ -498,6 +512,21 @@ ScenarioRequest ScenarioRequest::withEdit(const Scenario& shown, const Scenario&
     request.markEdited(paths);
     request.m_latest = std::move(paths);
     request.forgetRedundantEdits();
+    return request;
+}
+
+ScenarioRequest ScenarioRequest::keeping(
+    const Scenario& values, const PathSet& required, const PathSet& preferred) const {
+    ScenarioRequest request = *this;
+    for (const std::string& path : required)
+        if (path == scalingPath)
+            request.m_scenario.training.learningRateScaling
+                = scalingUnder(values, m_scenario.architecture.kind);
+        else if (!scalesWithWorkers(values) || (path != "training.batch" && path != computePath))
+            copySetting(path, values, request.m_scenario);
+    request.m_latest.insert(required.begin(), required.end());
+    request.markEdited(preferred);
+    request.markEdited(request.m_latest);
     return request;
 }
 

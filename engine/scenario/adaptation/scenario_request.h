@@ -54,11 +54,13 @@ public:
     /// Whether the result differs from that of reset().
     bool isChanged() const;
     bool isEdited(const std::string& path) const;
+    /// The architecture's options that the user has edited.
+    PathSet editedOptions() const;
     /// False if a split transformer's workers are neither whole replicas nor a divisor of one.
     bool dividesIntoReplicas() const;
 
-    /// The user's choice, which may change the model and the racks.
-    ScenarioRequest withArchitecture(ArchitectureKind kind) const;
+    /// The user's choice, which may change the model and the racks, except for the `fixed` fields.
+    ScenarioRequest withArchitecture(ArchitectureKind kind, const PathSet& fixed = {}) const;
     /// Another architecture with the same model and racks; see isFairRival().
     ScenarioRequest under(ArchitectureKind kind) const;
     /// The same as choosing this count.
@@ -80,6 +82,10 @@ public:
     /// Takes over what differs between `shown`, which is scenario() or an adaptation of it, and
     /// `edited`. These values win from now on; earlier ones yield if the result would be invalid.
     ScenarioRequest withEdit(const Scenario& shown, const Scenario& edited) const;
+    /// Adds the `required` values of an adapted scenario to the last edit, even if they have not
+    /// changed. The `preferred` fields count as earlier edits.
+    ScenarioRequest keeping(
+        const Scenario& values, const PathSet& required, const PathSet& preferred) const;
     /// Without edits, under the origin's architecture.
     ScenarioRequest reset() const;
 

@@ -31,13 +31,15 @@ ScenarioRequest withSplitOf(const Scenario& layout, const ScenarioRequest& base)
                                                          : request.withWorkers(own.cluster.workers);
 }
 
-/// Gives `base` the model and cluster that an architecture needs.
-std::vector<Adjustment> shareRequirements(ScenarioRequest& base, ArchitectureKind kind) {
-    Adaptation common = withRequirements(base.scenario(), kind);
+} // namespace
+
+std::vector<Adjustment> shareRequirements(
+    ScenarioRequest& base, ArchitectureKind kind, const PathSet& fixed) {
+    Adaptation common = withRequirements(base.scenario(), kind, fixed);
     const Adaptation own = base.under(kind).adapted();
     for (const Adjustment& adjustment : own.adjustments)
         if (adjustment.reason == AdaptationReason::FlatNetwork
-            && base.scenario().cluster.gpusPerNode) {
+            && base.scenario().cluster.gpusPerNode && !fixed.contains(adjustment.path)) {
             copySetting(adjustment.path, own.scenario, common.scenario);
             common.adjustments.push_back(adjustment);
         }
@@ -45,8 +47,6 @@ std::vector<Adjustment> shareRequirements(ScenarioRequest& base, ArchitectureKin
         base = base.withValues(common.scenario, {});
     return common.adjustments;
 }
-
-} // namespace
 
 ScenarioRequest Variant::appliedTo(const ScenarioRequest& base) const {
     ScenarioRequest request = origin ? ScenarioRequest::exactly(*origin)

@@ -21,6 +21,10 @@ struct Variant {
     bool operator==(const Variant&) const = default;
 };
 
+/// Gives `base` the model and cluster that an architecture needs, except for the `fixed` fields.
+std::vector<Adjustment> shareRequirements(
+    ScenarioRequest& base, ArchitectureKind, const PathSet& fixed = {});
+
 struct AdaptedVariants {
     std::vector<Adaptation> variants;
     /// Changes of the model or cluster that one architecture needs, and that all variants get.

@@ -122,14 +122,6 @@ std::string caveat(const std::string& path, const Scenario& scenario) {
         && isListedIn(path, "cluster.bandwidth_bits_per_s cluster.latency_s"))
         return path + " applies to the links within a node. For the network between nodes, use "
             + "--network or cluster.between_racks." + path.substr(path.find('.') + 1) + '.';
-    if (path == "architecture.kind" && topologyOf(scenario.architecture.kind) == Topology::Racks
-        && rackCount(cluster) == 1)
-        return "architecture.kind=hierarchical is a plain ring in one rack. Set cluster.racks, or "
-               "use --architecture hierarchical.";
-    if (path == "training.batch" && !supports(scenario, Capability::Training)
-        && !scenario.model.transformer && cluster.compute.kind != ComputeKind::PerSample)
-        return "training.batch does not change this scenario's compute time, so the throughput "
-               "is only right if you also change cluster.compute.";
     if (const std::optional<double> limit = scenario.architecture.bucketBytes; limit
         && path == "architecture.bucket_bytes" && !bucketsOf(scenario).empty()
         && std::ranges::min(allreduceBuffers(scenario)) * 32 / cluster.gradientBits > 2 * *limit)

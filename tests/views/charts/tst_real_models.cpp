@@ -286,9 +286,8 @@ private slots:
         const Scenario listed
             = ScenarioRequest(mlp).withArchitecture(Kind::Tree).adapted().scenario,
             stated = adapt(mlp, Kind::Tree).scenario;
-        QCOMPARE(gradientBytes(listed) / listed.architecture.pieceBytes, 16.0);
-        QCOMPARE(stated.architecture.pieceBytes, 32768.0);
-        QVERIFY(ScenarioRequest::exactly(stated).adapted().scenario == stated);
+        QCOMPARE(gradientBytes(listed) / treeChunkBytes(listed), 16.0);
+        QVERIFY(listed == stated);
     }
 
     /// Figure 1 of arXiv 1910.02054, with 32-bit gradients: 2 + 4 + 12 bytes per parameter.

@@ -117,16 +117,19 @@ def sweep_table(folder: str, scratch: str) -> Table:
 
 
 def sweep(scenario: FileName | Run, vary: Mapping[str, Iterable[Any] | str] | None = None, *, repeat: int | None = None,
-          train: bool = False, processes: bool = False, target: str | None = None, out: FileName | None = None,
+          adapt: bool = True, train: bool = False, processes: bool = False,
+          target: str | None = None, out: FileName | None = None,
           architecture: str | None = None, workload: str | None = None, network: str | None = None,
           interconnect: str | None = None, gpus_per_node: int | None = None,
           settings: Mapping[str, Any] | None = None, **fields: Any) -> Table:
     """Simulates every combination of the values in `vary` with `repeat` seeds, and returns one row per run.
 
     `processes` trains with real processes instead. `out` keeps the sweep's folder, and such a folder in place of the
-    scenario is only read. Skipped combinations give a warning. The other arguments are those of simulate().
+    scenario is only read. Skipped combinations give a warning. adapt=False takes the fields literally.
+    The other arguments are those of simulate().
     """
     arguments = [*vary_options(vary or {}), *(["--train"] if train and not processes else []),
+                 *([] if adapt else ["--no-adapt"]),
                  *options(settings, fields, repeat=repeat, target=target, architecture=architecture, workload=workload,
                           network=network, interconnect=interconnect, gpus_per_node=gpus_per_node)]
     source = file_argument(scenario)
