@@ -45,11 +45,6 @@ void writeTensors(const std::string& what, const std::string& runFile, const std
             + '.');
     if (const std::string change = dataChangeSince(runFile, run.scenario.data); !change.empty())
         say("warning: " + change + "; the metadata describes the original data.");
-    // Recomputing synchronous weights has verified the table.
-    if (run.scenario.data.source == DataSource::Csv && run.data.checksum.empty()
-        && !isSynchronous(run.scenario.architecture.kind))
-        say("warning: this run file has no data checksum; the input scaling assumes that "
-            + run.scenario.data.path + " is unchanged.");
 }
 
 void writeScenario(const std::string& runFile, const std::string& path) {

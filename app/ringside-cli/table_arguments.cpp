@@ -67,7 +67,7 @@ void reportTable(const Scenario& scenario) {
     std::vector<std::string> lines = summaryLines(table->report);
     lines.front().insert(
         0, "table " + std::filesystem::path(scenario.data.path).filename().string() + ": ");
-    if (scenario.data.label.empty() && table->report.reader > 1)
+    if (scenario.data.label.empty())
         lines[1] += " (inferred; change it with --label)";
     for (const TableNote& note : table->report.notes) {
         const bool ofTask

@@ -1,16 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/data/table_file.h"
 
-#include "engine/data/csv.h"
 #include "engine/data/data_summary.h"
 #include "engine/data/file_version.h"
 #include "engine/data/idx.h"
 #include "engine/data/shared_dataset.h"
 
-#include <algorithm>
 #include <deque>
 #include <mutex>
-#include <tuple>
 
 namespace ringside {
 
@@ -31,9 +28,7 @@ std::shared_ptr<const LoadedTable> readTableFile(const DataSettings& data, Table
     std::string bytes = tableBytes(data.path);
     const std::string checksum = contentChecksum(bytes);
     try {
-        TableData table = data.reader == 1
-            ? readLegacyTable(bytes, data.path, task == TableTask::Regression)
-            : encodeTable(parseTable(std::move(bytes), data), data, task);
+        TableData table = encodeTable(parseTable(std::move(bytes), data), data, task);
         table.report.checksum = checksum;
         return std::make_shared<const LoadedTable>(LoadedTable{table.report,
             shareDataset(*datasetOf(std::move(table.train), table.report)),
@@ -60,36 +55,6 @@ TableCache& tableCache() {
     return cache;
 }
 
-bool fitsModel(const LoadedTable& table, const Scenario& scenario) {
-    return checkAgainstModel(*table.train, scenario).empty();
-}
-
-/// The table as another reader version reads it, if that fits model.layers; otherwise null. Version
-/// 1 has no settings, so it is tried only if the scenario leaves them at their defaults.
-std::shared_ptr<const LoadedTable> otherVersion(
-    const Scenario& scenario, TableTask task, const TableNote& legacyNote) {
-    const int named = scenario.data.reader;
-    DataSettings plain{scenario.data.source, scenario.data.path, scenario.data.deal};
-    plain.reader = named;
-    for (const int version : {2, 1, 3, latestTableReader}) { // the order keeps earlier choices
-        if (named == 1 || version == named || (version == 1 && plain != scenario.data))
-            continue;
-        DataSettings data = scenario.data;
-        data.reader = version;
-        std::shared_ptr<LoadedTable> table;
-        try {
-            table = std::make_shared<LoadedTable>(*loadTable(data, task));
-        } catch (const Error&) {
-            continue;
-        }
-        table->report.notes.push_back(
-            version == 1 ? legacyNote : tableNote(TableIssue::OtherReader, named, version));
-        if (fitsModel(*table, scenario))
-            return table;
-    }
-    return nullptr;
-}
-
 } // namespace
 
 std::string tableBytes(const std::string& path) {
@@ -109,8 +74,7 @@ std::shared_ptr<const LoadedTable> loadTable(const DataSettings& data, TableTask
             return entry.table;
     }
     const bool settled = version.isSettled();
-    // A third entry is for a table that is tried with every reader version.
-    while (cache.size() > 2 || (cache.size() > 1 && cache.front().settings.reader == data.reader))
+    if (cache.size() > 1)
         cache.pop_front();
     auto table = readTableFile(data, task);
     if (settled)
@@ -124,24 +88,8 @@ void forgetTables() {
 }
 
 std::shared_ptr<const LoadedTable> loadTable(const Scenario& scenario) {
-    const TableTask task
-        = isRegression(scenario) ? TableTask::Regression : TableTask::Classification;
-    std::shared_ptr<const LoadedTable> table;
-    try {
-        table = loadTable(scenario.data, task);
-    } catch (const FileError& error) {
-        std::string_view cause = error.what();
-        if (cause.starts_with(scenario.data.path + ": "))
-            cause.remove_prefix(scenario.data.path.size() + 2);
-        if (auto other = otherVersion(scenario, task, tableNote(TableIssue::LegacyOnly, cause)))
-            return other;
-        throw;
-    }
-    if (fitsModel(*table, scenario))
-        return table;
-    const auto other = otherVersion(scenario, task,
-        tableNote(TableIssue::LegacyReader, table->report.inputs.size(), table->report.outputs()));
-    return other ? other : table;
+    return loadTable(
+        scenario.data, isRegression(scenario) ? TableTask::Regression : TableTask::Classification);
 }
 
 } // namespace ringside

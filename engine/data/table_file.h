@@ -17,14 +17,13 @@ struct LoadedTable {
 /// The content of a table file, unpacked if it is gzipped. Throws FileError.
 std::string tableBytes(const std::string& path);
 
-/// Reads data.path with the reader version that `data` names. The latest tables are cached until
+/// Reads data.path as `data` says. The latest tables are cached until
 /// their files change. Throws FileError, or ScenarioError for a wrong setting.
 std::shared_ptr<const LoadedTable> loadTable(const DataSettings& data, TableTask task);
 
 void forgetTables();
 
-/// The scenario's table. If model.layers fits only another reader version, that is used, with a
-/// note.
+/// The scenario's table, for the task that its model has.
 std::shared_ptr<const LoadedTable> loadTable(const Scenario& scenario);
 
 } // namespace ringside

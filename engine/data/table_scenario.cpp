@@ -6,6 +6,7 @@
 #include "engine/scenario/sample_count.h"
 #include "engine/scenario/schema/field_lookup.h"
 #include "engine/scenario/schema/scenario_json.h"
+#include "engine/scenario/workload.h"
 #include "engine/table/arff_converter.h"
 #include "engine/table/table_format.h"
 
@@ -72,7 +73,6 @@ Scenario tableTemplate(const std::string& path) {
     scenario.notes.clear();
     scenario.data.source = DataSource::Csv;
     scenario.data.path = std::filesystem::absolute(path).string();
-    scenario.data.reader = latestTableReader;
     scenario.model.layers[1] = hidden;
     scenario.training.batch = maxBatch;
     return scenario;
@@ -81,9 +81,7 @@ Scenario tableTemplate(const std::string& path) {
 Scenario fittedToTable(Scenario scenario, const TableReport& report) {
     constexpr int minStepsPerEpoch = 4;
     const bool regression = report.classes.empty();
-    if (regression
-        && report.reader
-            > 1) // squared error has unbounded gradients, which grow with the number of inputs
+    if (regression) // squared error has unbounded gradients, which grow with the number of inputs
         scenario.training.learningRate = std::min(scenario.training.learningRate,
             report.inputs.size() <= 20 ? 0.05 : 1.0 / double(report.inputs.size()));
     scenario.model.loss = regression ? Loss::MeanSquaredError : Loss::Softmax;
@@ -94,6 +92,22 @@ Scenario fittedToTable(Scenario scenario, const TableReport& report) {
     scenario.training.batch = std::clamp(share, 1, scenario.training.batch);
     rememberSampleCount(scenario.data, report.trainRows);
     return scenario;
+}
+
+bool fitLayersToTable(Scenario& scenario) {
+    std::vector<int>& layers = scenario.model.layers;
+    if (scenario.data.source != DataSource::Csv || layers.empty()
+        || !supports(scenario, Capability::Training))
+        return false;
+    const std::vector<int> before = layers;
+    try {
+        const auto table = loadTable(scenario);
+        layers.front() = int(table->report.inputs.size());
+        layers.back() = table->report.outputs();
+    } catch (const Error&) {
+        return false; // reported by the code that needs the samples
+    }
+    return layers != before;
 }
 
 Scenario scenarioOfTable(

@@ -16,11 +16,25 @@ namespace {
 
 using Metadata = nlohmann::ordered_json;
 
-/// Null if the table is missing or has changed.
-std::shared_ptr<const LoadedTable> unchangedTable(const RunResult& run) {
+/// What a table's summary says about the samples: their columns, and the scaling of the training
+/// rows.
+Metadata sampleFacts(Metadata summary) {
+    if (!summary.is_object() || !summary["inputs"].is_array())
+        return {};
+    return {summary["inputs"], summary["target"], summary["train_rows"], summary["classes"].size()};
+}
+
+/// Null unless the table still gives the samples that the run trained on.
+std::shared_ptr<const LoadedTable> unchangedTable(
+    const Scenario& scenario, const RecordedData& recorded) {
     try {
-        auto table = loadTable(run.scenario);
-        return checksumsDiffer(table->report.checksum, run.data.checksum) ? nullptr : table;
+        auto table = loadTable(scenario);
+        const Metadata facts = sampleFacts(parsedJsonIfAny<Metadata>(recorded.json));
+        // A very wide table has only its checksum recorded.
+        return table->report.checksum == recorded.checksum
+                && (facts.is_null() || facts == sampleFacts(reportToJson(table->report)))
+            ? table
+            : nullptr;
     } catch (const Error&) {
         return nullptr;
     }
@@ -29,13 +43,14 @@ std::shared_ptr<const LoadedTable> unchangedTable(const RunResult& run) {
 Metadata tableMetadata(const RunResult& run) {
     Metadata metadata;
     auto summary = parsedJsonIfAny<Metadata>(run.data.json);
-    if (const auto table = unchangedTable(run)) {
+    if (const auto table = unchangedTable(run.scenario, run.data)) {
         summary = reportToJson(table->report);
         metadata["test_lines"] = table->report.testLines;
     }
     if (!summary.contains("inputs"))
-        throw FileError("The input scaling is not stored in the run file, and the original table "
-            + run.scenario.data.path + " cannot be read.");
+        throw FileError(
+            "The input scaling is not stored in the run file, and cannot be recovered from "
+            + run.scenario.data.path + ". Repeat the run.");
     for (Metadata& input : summary["inputs"]) {
         if (!input.is_object())
             throw FileError("The run file's data summary is damaged.");
@@ -117,6 +132,10 @@ void exportTestData(const std::string& runFile, const std::string& path) {
     if (const std::string change = dataChangeSince(runFile, scenario.data); !change.empty())
         throw FileError("Cannot export the test data: " + change + '.');
     const auto test = loadData(scenario, Part::Test);
+    if (scenario.data.source == DataSource::Csv
+        && !unchangedTable(scenario, readRecordedData(runFile)))
+        throw FileError("Cannot export the test data: " + scenario.data.path
+            + " no longer gives the samples that the run used. Repeat the run.");
     std::vector<std::uint32_t> indices(std::size_t(test->samples));
     std::iota(indices.begin(), indices.end(), 0U);
     Rows rows;

@@ -247,7 +247,6 @@ struct DataSettings {
     std::string separator, decimal, encoding;
     double testFraction = 0.2;
     std::uint64_t splitSeed = 1;
-    int reader = 2; ///< version of the table reader
     std::optional<std::int64_t> samples; ///< replaces the data set in a timing study
     bool operator==(const DataSettings&) const = default;
 };

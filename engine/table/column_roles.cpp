@@ -76,9 +76,9 @@ ColumnRole inferRole(const TableColumn& column, bool hasHeader) {
 }
 
 /// True if the header marks the column as an index: by its name, or by none up to that column.
-bool isDeclaredIndex(const ParsedTable& table, const TableColumn& column, int reader) {
+bool isDeclaredIndex(const ParsedTable& table, const TableColumn& column) {
     const auto end = table.columns.begin() + std::ptrdiff_t(column.index) + 1;
-    return reader > 3 && table.headerLine > 0
+    return table.headerLine > 0
         && (isIdName(column.name)
             || std::all_of(table.columns.begin(), end,
                 [](const TableColumn& other) { return other.name.empty(); }));
@@ -131,7 +131,7 @@ const TableColumn& chooseLabel(const ParsedTable& table, const std::vector<Colum
                 candidates.push_back(&column);
         }
         if (candidates.size() > 1)
-            return guessLabel(candidates, table.headerLine > 0, settings.reader, notes);
+            return guessLabel(candidates, table.headerLine > 0, notes);
     }
     refuseWithoutInputs(table, roles);
 }
@@ -164,14 +164,14 @@ std::vector<ColumnRole> assignRoles(
     for (const TableColumn& column : table.columns) // further levels of an unnamed index
         if (column.name.empty() && !column.isText() && column.profile.whole
             && roles[column.index] == ColumnRole::Input && !kept.contains(column.index)
-            && isDeclaredIndex(table, column, settings.reader))
+            && isDeclaredIndex(table, column))
             roles[column.index] = ColumnRole::Id;
     const TableColumn& label = chooseLabel(table, roles, settings, notes);
     roles[label.index] = ColumnRole::Label;
     if (std::ranges::count(roles, ColumnRole::Input) == 0) // x = 0, 1, 2, ... is then the input
         for (const TableColumn& column : table.columns)
             if (roles[column.index] == ColumnRole::Id && !column.isText()
-                && !isDeclaredIndex(table, column, settings.reader))
+                && !isDeclaredIndex(table, column))
                 roles[column.index] = ColumnRole::Input;
     for (const TableColumn& column : table.columns)
         if (!kept.contains(column.index)) {

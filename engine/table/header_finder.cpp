@@ -81,14 +81,14 @@ bool HeaderFinder::recurs(const TableRecord& record, std::size_t column) const {
 bool HeaderFinder::sharesUnit(const TableRecord& record, std::size_t column) const {
     const auto own = splitUnit(record.cells[column]),
                other = splitUnit(m_fitting.back()->cells[column]);
-    return m_layout.allowsUnits && own && other && own->unit == other->unit;
+    return own && other && own->unit == other->unit;
 }
 
 bool HeaderFinder::isIndexHeader(const TableRecord& record) const {
     constexpr std::size_t maxLevels = 3;
     const auto levels = std::size_t(
         std::ranges::find_if_not(record.cells, &std::string_view::empty) - record.cells.begin());
-    if (!m_layout.findsIndexHeader || !m_layout.fits(record) || levels == 0 || levels > maxLevels)
+    if (!m_layout.fits(record) || levels == 0 || levels > maxLevels)
         return false;
     bool named = true, numbered = true;
     for (std::size_t column = levels; column < m_layout.width; ++column) {

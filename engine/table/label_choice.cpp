@@ -30,12 +30,11 @@ bool isNumbered(const ColumnProfile& profile) {
 
 class LabelChooser {
 public:
-    LabelChooser(const ColumnList& columns, bool hasHeader, int reader)
+    LabelChooser(const ColumnList& columns, bool hasHeader)
         : m_columns(columns)
         , m_first(*columns.front())
         , m_last(*columns.back())
         , m_hasHeader(hasHeader)
-        , m_reader(reader)
         , m_coordinates(std::ranges::any_of(
               columns, [](const auto* column) { return foldedText(column->name) == "x"; })) { }
 
@@ -63,7 +62,6 @@ private:
     const ColumnList& m_columns;
     const TableColumn &m_first, &m_last;
     bool m_hasHeader;
-    int m_reader;
     bool m_coordinates;
 };
 
@@ -82,7 +80,7 @@ LabelHint LabelChooser::broadHint(const TableColumn& column) const {
 LabelHint LabelChooser::choiceHint(const TableColumn& column) const {
     const bool usualPosition
         = &column == &m_last || (&column == &m_first && isBinaryColumn(column));
-    return m_reader > 2 && usualPosition ? broadHint(column) : nameHint(column);
+    return usualPosition ? broadHint(column) : nameHint(column);
 }
 
 /// The label is first in many UCI sets and in MNIST.
@@ -157,8 +155,7 @@ const TableColumn& LabelChooser::choose() const {
         label = &m_last;
     if (choiceHint(*label) != LabelHint::None)
         return *label;
-    const bool first = startsWithLabel()
-        || (m_reader > 2 && (hasLabelBeforeFeatures() || hasClassesOnlyFirst()));
+    const bool first = startsWithLabel() || hasLabelBeforeFeatures() || hasClassesOnlyFirst();
     return first ? m_first : *label;
 }
 
@@ -217,9 +214,9 @@ const TableColumn* LabelChooser::rivalOf(const TableColumn& label) const {
 
 } // namespace
 
-const TableColumn& guessLabel(const std::vector<const TableColumn*>& candidates, bool hasHeader,
-    int reader, TableNotes& notes) {
-    const LabelChooser chooser(candidates, hasHeader, reader);
+const TableColumn& guessLabel(
+    const std::vector<const TableColumn*>& candidates, bool hasHeader, TableNotes& notes) {
+    const LabelChooser chooser(candidates, hasHeader);
     const TableColumn& label = chooser.choose();
     if (isConstantColumn(label)) {
         ColumnList others = candidates;

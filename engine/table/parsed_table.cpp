@@ -212,8 +212,7 @@ ParsedTable parseTable(std::string bytes, const DataSettings& settings) {
     ParsedTable table;
     DecodedText decoded = decodeTable(std::move(bytes), settings.encoding, table.notes);
     DataSettings layoutSettings = settings;
-    if (settings.reader > 2)
-        convertTextFormat(decoded.text, layoutSettings);
+    convertTextFormat(decoded.text, layoutSettings);
     const TableLayout layout = detectLayout(decoded.text, layoutSettings, table.notes);
     table.encoding = decoded.encoding;
     table.separator = layout.separator;
@@ -231,8 +230,7 @@ ParsedTable parseTable(std::string bytes, const DataSettings& settings) {
             categorical.contains(readers.size()));
     }
     readRows(decoded.text, layout, readers, table);
-    if (layout.allowsUnits)
-        removeUnits(decoded.text, readers, table);
+    removeUnits(decoded.text, readers, table);
     rereadColumns(decoded.text, readers, table);
     std::ranges::transform(readers, table.columns.begin(), &ColumnReader::finish);
     while (table.columns.size() > 2 && table.columns.back().name.empty()

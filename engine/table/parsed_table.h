@@ -11,9 +11,6 @@
 
 namespace ringside {
 
-/// The value of data.reader in new scenarios. One that lacks the field keeps version 2.
-inline constexpr int latestTableReader = 4;
-
 inline constexpr std::size_t maxTableValues = 200'000'000;
 
 /// A table's typed columns, before any of them is chosen as the label.

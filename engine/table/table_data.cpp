@@ -218,7 +218,6 @@ TableData TableEncoder::encode(TableTask task) {
     }
     if (rows.size() * m_report.inputs.size() > maxTableValues)
         throw TableError(TableIssue::TooLarge, maxTableValues / 1'000'000);
-    m_report.reader = m_settings.reader;
     m_report.encoding = m_table.encoding;
     m_report.separator = m_table.separator;
     m_report.headerLine = m_table.headerLine;

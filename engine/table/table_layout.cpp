@@ -52,12 +52,11 @@ double separatorScore(const std::vector<TableRecord>& records, bool allowsUnits)
     return score / double(records.size());
 }
 
-char detectSeparator(std::string_view text, std::int64_t firstLine, bool allowsUnits) {
+char detectSeparator(std::string_view text, std::int64_t firstLine) {
     char best = ',';
     double bestScore = 0;
     for (const char separator : {'\t', ';', ',', '|', ' '}) {
-        double score = separatorScore(
-            leadingRecords(text, separator, firstLine), allowsUnits && separator != ' ');
+        double score = separatorScore(leadingRecords(text, separator, firstLine), separator != ' ');
         if (separator == ' ' && best != '\t')
             score /= 2; // spaces also occur inside texts
         if (score > bestScore) {
@@ -124,12 +123,9 @@ TableLayout detectLayout(std::string_view text, const DataSettings& settings, Ta
     const bool declared = text.starts_with("sep=") && text.size() > 4; // Excel's convention
     const std::int64_t firstLine = std::max(settings.headerLine.value_or(0), declared ? 2 : 1);
     TableLayout layout;
-    layout.allowsUnits = settings.reader > 2;
-    layout.findsIndexHeader = settings.reader > 3;
     layout.separator = separatorCharacter(settings.separator);
     if (layout.separator == 0)
-        layout.separator
-            = declared ? text[4] : detectSeparator(text, firstLine, layout.allowsUnits);
+        layout.separator = declared ? text[4] : detectSeparator(text, firstLine);
     const std::vector<TableRecord> records = leadingRecords(text, layout.separator, firstLine);
     if (records.empty())
         throw TableError(TableIssue::NoRows);
@@ -147,8 +143,7 @@ TableLayout detectLayout(std::string_view text, const DataSettings& settings, Ta
         layout.firstDataLine = std::max(firstLine, layout.header.line + 1);
     } else {
         findHeader(records, layout, notes);
-        if (settings.reader > 3 && settings.separator.empty() && !declared
-            && cutsOneColumn(records, layout))
+        if (settings.separator.empty() && !declared && cutsOneColumn(records, layout))
             throw TableError(TableIssue::OneColumn, records.front().line);
     }
     layout.names = columnNames(layout, records);

@@ -18,8 +18,6 @@ struct TableLayout {
     TableRecord header; ///< line 0 if there is none
     std::vector<std::string> names; ///< one per column; empty where there is none
     std::int64_t firstDataLine = 1;
-    bool allowsUnits = false; ///< whether a cell such as "12 kg" can be a number
-    bool findsIndexHeader = false; ///< whether ",price" can be the header
 
     /// True if the record has `width` cells, apart from empty ones at its end.
     bool fits(const TableRecord& record) const;

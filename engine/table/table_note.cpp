@@ -66,16 +66,6 @@ constexpr IssuePattern issuePatterns[]{
     {TableIssue::MissingInputs,
         "Filled missing values in column %1 with the training mean, starting in line %2 (cells: "
         "%3)."},
-    {TableIssue::LegacyReader,
-        "model.layers fits only version 1 of the table reader, so that version is used: the label "
-        "is the last column, all others are inputs, and every fifth row is a test sample. The "
-        "current version needs %1 inputs and %2 outputs."},
-    {TableIssue::LegacyOnly,
-        "Only version 1 of the table reader (data.reader) accepts this file with these "
-        "model.layers, so that version is used. The current version reports: %1"},
-    {TableIssue::OtherReader,
-        "This file and model.layers do not fit version %1 of the table reader (data.reader), so "
-        "version %2 is used."},
     {TableIssue::MoreNotes, "Similar warnings not shown: %1."},
     {TableIssue::BinaryFile, "The file is not text; its format is %1. Save or unpack it as CSV."},
     {TableIssue::WrongEncoding,

@@ -36,8 +36,6 @@ std::string labelLine(const TableReport& report) {
     std::ranges::transform(report.classes, classes.begin(), quotedCell);
     if (!classes.empty())
         line << classes.size() << " classes: " << abridgedList(classes);
-    else if (report.reader == 1)
-        line << "regression";
     else
         line << "regression on the standardized target (mean " << report.target.mean
              << ", standard deviation " << report.target.deviation << ')';
@@ -55,11 +53,8 @@ std::vector<std::string> summaryLines(const TableReport& report) {
     rows << report.trainRows + std::ssize(report.testLines) << " rows (" << report.trainRows
          << " training, " << report.testLines.size() << " test), " << report.inputs.size()
          << (report.inputs.size() == 1 ? " input" : " inputs");
-    if (report.reader < latestTableReader)
-        rows << ", table reader version " << report.reader;
-    if (report.reader > 1)
-        rows << (report.headerLine > 0 ? "" : ", no header")
-             << (report.encoding == "UTF-8" ? "" : ", read as " + report.encoding);
+    rows << (report.headerLine > 0 ? "" : ", no header")
+         << (report.encoding == "UTF-8" ? "" : ", read as " + report.encoding);
     if (report.skippedRows > 0)
         rows << "; skipped rows: " << report.skippedRows;
     if (report.missingCells > 0)
@@ -94,16 +89,15 @@ nlohmann::ordered_json reportToJson(const TableReport& report) {
     const auto scalingJson = [](const ColumnScaling& scaling) {
         return Object{{"mean", scaling.mean}, {"std", scaling.deviation}};
     };
-    Object json{{"checksum", report.checksum}, {"reader", report.reader},
+    Object json{{"checksum", report.checksum},
         {"rows", report.trainRows + std::ssize(report.testLines)}, {"train_rows", report.trainRows},
         {"test_rows", report.testLines.size()}, {"skipped_rows", report.skippedRows},
         {"missing_cells", report.missingCells}, {"label", columnJson(report.labelColumn())},
         {"classes", report.classes},
         {"target", report.classes.empty() ? scalingJson(report.target) : Object()},
-        {"inputs", Object::array()}, {"dropped", Object::array()}, {"warnings", Object::array()}};
-    if (report.reader > 1)
-        json.update({{"encoding", report.encoding}, {"separator", std::string(1, report.separator)},
-            {"header_line", report.headerLine}});
+        {"inputs", Object::array()}, {"dropped", Object::array()}, {"warnings", Object::array()},
+        {"encoding", report.encoding}, {"separator", std::string(1, report.separator)},
+        {"header_line", report.headerLine}};
     for (const TableInput& input : report.inputs) {
         Object& entry = json["inputs"].emplace_back(columnJson(input.column));
         if (!input.category.empty())

@@ -29,7 +29,6 @@ struct TableInput {
 
 /// How a table was read.
 struct TableReport {
-    int reader = 2;
     std::string checksum; ///< of the file's content
     std::string encoding;
     char separator = 0; ///< reader 1 does not report this, the encoding, the header or the names

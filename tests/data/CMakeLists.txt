@@ -1,4 +1,3 @@
-ringside_test(csv)
 ringside_test(dataset)
 ringside_test(idx)
 ringside_test(sampler LINK engine-nn)

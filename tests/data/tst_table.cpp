@@ -33,9 +33,8 @@ QByteArray tableText(const QByteArray& header, const QByteArray& row) {
 
 const QByteArray plain = tableText("a,b,kind\n", "%a,%b,%k\n");
 
-TableData read(const QByteArray& text, DataSettings settings = {}, TableTask task = TableTask::Auto,
-    int reader = latestTableReader) {
-    settings.reader = reader;
+TableData read(
+    const QByteArray& text, DataSettings settings = {}, TableTask task = TableTask::Auto) {
     return encodeTable(parseTable(text.toStdString(), settings), settings, task);
 }
 
@@ -271,25 +270,12 @@ private slots:
             "rival");
     }
 
-    void version2KeepsItsReading() {
-        const auto report = [](const char* header, const char* row) {
-            return read(tableText(header, row), {}, TableTask::Auto, 2).report;
-        };
-        QCOMPARE(report("memory,a,label\n", "1%c GB,%a,%k\n").inputs.size(), 4U);
-        QCOMPARE(report("load,a,label\n", "%a kg,%b,%k\n").roles[0], ColumnRole::Text);
-        QCOMPARE(report("tree,q1,q2,q3\n", "%k,%a,%b,%m\n").labelColumn(), 3U);
-        QCOMPARE(report("wine,a,b,c,d\n", "%c,%a,%b,%n,%a\n").labelColumn(), 4U);
-        QCOMPARE(report("a,type,sales\n", "%a,%k,%b\n").labelColumn(), 1U);
-        QCOMPARE(report("", "%m 1:%c\n").classes[0], "1:0");
-    }
-
     void anIndexIsNoInput() {
         for (const char* header :
             {",price\n", "\"\",\"x\"\n", ",0\n", "Unnamed: 0,price\n", "index,price\n"}) {
             const QByteArray text = tableText(header, "%i,%a\n");
             QVERIFY2(errorOf(text).contains("Dropped as a row number"), header);
             QCOMPARE(read(text, {.keep = "#1"}).report.headerLine, 1);
-            QCOMPARE(read(text, {}, TableTask::Auto, 3).report.inputs.size(), 1U);
         }
         QVERIFY(errorOf(tableText(",,price\n", "%c,%i,%a\n")).contains("column 1, 2"));
         const TableReport words = read(tableText(",site,tree\n", "%i,%s,%k\n")).report;
@@ -306,7 +292,6 @@ private slots:
                  tableText("text\n", "the %k is %s\nan old %k in the %s\n")})
             QVERIFY2(errorOf(text).contains("Line 1 has one column"), text.left(20));
         QCOMPARE(read(trees, {.separator = "space"}).report.classes.size(), 3U);
-        QCOMPARE(read(trees, {}, TableTask::Auto, 3).report.classes.size(), 3U);
         for (const QByteArray& text : {tableText("Trees\n", "%a %b %k\n"), tableText("", "%a %k\n"),
                  tableText("a b c d\n", "%s %s %s %k\n")})
             QCOMPARE(errorOf(text), "");

@@ -92,8 +92,6 @@ std::vector<std::string> examplesFor(std::string_view intake) {
         return {answers()};
     if (intake == "idx")
         return {{"\0\0\x08\2\0\0\0\2\0\0\0\3abcdef", 18}};
-    if (intake == "csv")
-        return {"x,y,label\n1, 2.5,0\n\"-3\",4e-3,1\n"};
     if (intake == "table")
         return {"Trees\n,site,mass,label\n0,north,\"1,411\",oak\n1,south,696,elm\n2,\"a\nb\",?,"
                 "Oak\n3,north,(12),elm\n4,NA,5%,oak\n5,south,$3,elm\nTotal,,9,\n",

@@ -2,7 +2,6 @@
 #include "tests/hostile/intakes.h"
 
 #include "engine/base/error.h"
-#include "engine/data/csv.h"
 #include "engine/data/gzip.h"
 #include "engine/data/idx.h"
 #include "engine/hosts/introduction.h"
@@ -17,6 +16,7 @@
 #include "engine/process/wire_format.h"
 #include "engine/record/record.h"
 #include "engine/scenario/schema/scenario_json.h"
+#include "engine/table/table_data.h"
 
 #include <unistd.h>
 
@@ -92,14 +92,6 @@ bool takeIdx(Input bytes) {
         const auto values = std::accumulate(
             array.sizes.begin(), array.sizes.end(), std::uint64_t{1}, std::multiplies());
         require(array.values.size() == values, "an array has as many values as its sizes say");
-    });
-}
-
-bool takeCsv(Input bytes) {
-    return accepted([&] {
-        const CsvTable table = parseCsv(textOf(bytes), "file");
-        require(table.values.size() == table.lines.size() * std::size_t(table.columns),
-            "a table has as many values as its rows and columns say");
     });
 }
 
@@ -220,9 +212,9 @@ bool takeRunFile(Input bytes) {
 
 const std::vector<Intake>& intakes() {
     static const std::vector<Intake> all{{"scenario", takeScenario}, {"setting", takeSetting},
-        {"lesson", takeLesson}, {"answers", takeAnswers}, {"idx", takeIdx}, {"csv", takeCsv},
-        {"table", takeTable}, {"frame", takeFrame}, {"telemetry", takeTelemetry},
-        {"control", takeControl}, {"letter", takeLetter}, {"run-file", takeRunFile}};
+        {"lesson", takeLesson}, {"answers", takeAnswers}, {"idx", takeIdx}, {"table", takeTable},
+        {"frame", takeFrame}, {"telemetry", takeTelemetry}, {"control", takeControl},
+        {"letter", takeLetter}, {"run-file", takeRunFile}};
     return all;
 }
 

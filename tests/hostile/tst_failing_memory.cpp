@@ -119,7 +119,7 @@ private slots:
         const std::string example = examplesFor(intake.name).front();
         const std::span bytes(
             reinterpret_cast<const std::uint8_t*>(example.data()), example.size());
-        const bool plain = QStringList{"idx", "csv", "frame", "telemetry"}.contains(name);
+        const bool plain = QStringList{"idx", "frame", "telemetry"}.contains(name);
         failEach([&] { intake.take(bytes); }, plain ? Blocks::Counted : Blocks::LostByJson);
     }
 

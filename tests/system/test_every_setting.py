@@ -157,7 +157,6 @@ VALUES = {
     "data.encoding": ["UTF-16", f"{TABLE} UTF-16"],
     "data.test_fraction": ["0.3", f"{TABLE} 0.3"],
     "data.split_seed": ["2", f"{TABLE} 2"],
-    "data.reader": ["1", f"{TABLE} 1"],
     "data.samples": ["4000"],
     "training.batch": ["48"],
     "training.accumulation_steps": ["2"],

@@ -7,7 +7,6 @@ import json
 import os
 import random
 import resource
-import sqlite3
 import struct
 import subprocess
 import tempfile
@@ -25,17 +24,6 @@ def table(index=False):
         length, width = draw.gauss(3 * (row % 3), 0.2), draw.gauss(row % 3 == 1, 0.1)
         lines.append(f"{row}," * index + f"{length:.2f},{width:.2f},{900 * length + 5000:.1f},{row % 3}")
     return "\n".join(lines) + "\n"
-
-
-def table_with_units():
-    """Reader version 2 makes four one-hot inputs of the first column, and version 3 one number."""
-    rows = (f"{2 << row % 4} GB,{row * 37 % 61}.5,{row % 4 // 2}\n" for row in range(80))
-    return "memory,price,label\n" + "".join(rows)
-
-
-def without_table_fields(scenario):
-    """The scenario as earlier releases stored it."""
-    return {**scenario, "data": {key: scenario["data"][key] for key in ("source", "path", "deal")}}
 
 
 class OwnDataTest(unittest.TestCase):
@@ -117,49 +105,6 @@ class OwnDataTest(unittest.TestCase):
         Path("one.csv").write_text("1,4,0\n0,2,0\n" * 30)
         self.assertIn("only one value", self.call("run", "one.csv", "--record", "a.ringside", code=3).stderr)
         self.assertFalse(Path("a.ringside").exists())
-
-    def test_old_runs_keep_their_reading(self):
-        old = self.train("trees.csv", *SHORT, "--set", "data.reader=1", "--record", "old.ringside")
-        with contextlib.closing(sqlite3.connect("old.ringside")) as database, database:
-            database.execute("UPDATE scenario SET json = ?", [json.dumps(without_table_fields(old["scenario"]))])
-        self.assertEqual(self.train("old.ringside")["weights_sha256"], old["weights_sha256"])
-        self.assertNotEqual(self.train("trees.csv", *SHORT)["weights_sha256"], old["weights_sha256"])
-        fork = self.call("fork", "old.ringside", "--round", "3", "--record", "fork.ringside", "--json")
-        self.assertEqual(json.loads(fork.stdout)["weights_sha256"], old["weights_sha256"])
-
-    def test_old_sweeps_resume_with_the_original_command(self):
-        sweep = ["sweep", "indexed.csv", *SHORT, "--simulate", "--train", "--vary", "cluster.workers=2,4", "--out", "s"]
-        self.call(*sweep, "--set", "data.reader=1")
-        plan = json.loads(Path("s/sweep.json").read_text())
-        Path("s/sweep.json").write_text(json.dumps({**plan, "scenario": without_table_fields(plan["scenario"])}))
-        self.assertIn("4 inputs, table reader version 1", self.call(*sweep, "--resume", "--repeat", "2").stderr)
-
-    def test_layers_of_the_old_reading_keep_it(self):
-        old = self.train("indexed.csv", *SHORT, "--set", "data.reader=1")
-        Path("old.json").write_text(json.dumps(without_table_fields(old["scenario"])))
-        self.assertEqual(self.train("old.json")["weights_sha256"], old["weights_sha256"])
-        self.assertIn("warning: model.layers fits only version 1", self.call("simulate", "old.json").stderr)
-
-    def test_version_2_is_kept(self):
-        Path("units.csv").write_text(table_with_units())
-        new = self.train("units.csv", *SHORT)
-        self.assertEqual([spec.get("unit") for spec in new["data"]["inputs"]], ["GB", None])
-        old = self.train("units.csv", *SHORT, "--set", "data.reader=2", "--record", "old.ringside")
-        self.assertEqual(len(old["data"]["inputs"]), 5)
-        Path("saved.json").write_text(json.dumps(old["scenario"]))
-        Path("written.json").write_text(json.dumps(without_table_fields(old["scenario"])))
-        for source in (["old.ringside"], ["saved.json"], ["written.json"],
-                       ["units.csv", *SHORT, "--set", "model.layers=5-16-2"]):
-            self.assertEqual(self.train(*source)["weights_sha256"], old["weights_sha256"], source)
-        Path("new.json").write_text(json.dumps(without_table_fields(new["scenario"])))
-        self.assertEqual(self.train("new.json")["weights_sha256"], new["weights_sha256"])
-        self.assertIn("so version 3 is used", self.call("simulate", "new.json").stderr)
-
-    def test_sweeps_resume_with_version_2(self):
-        Path("units.csv").write_text(table_with_units())
-        sweep = ["sweep", "units.csv", *SHORT, "--simulate", "--train", "--vary", "cluster.workers=2,4", "--out", "s"]
-        self.call(*sweep, "--set", "data.reader=2")
-        self.assertIn("5 inputs, table reader version 2", self.call(*sweep, "--resume", "--repeat", "2").stderr)
 
     def test_other_formats_are_read_or_named(self):
         header, rows = table().split("\n", 1)

@@ -128,10 +128,6 @@ TableOverview readTableOverview(const Scenario& scenario, std::optional<TableTas
         overview.summary = reportSummary(report);
         for (const TableNote& note : report.notes)
             overview.warnings << translatedNote(note);
-        if (scenario.data.reader == 1)
-            overview.warnings << TableOverviewText::tr(
-                "This scenario uses version 1 of the table reader. Any change here switches to the "
-                "current version.");
     } catch (const TableError& error) {
         overview.summary = translatedNote(error.note());
     } catch (const std::exception& error) {

@@ -127,7 +127,6 @@ void TablePreview::setScenario(const Scenario& scenario) {
 
 void TablePreview::fit(Scenario scenario, TableTask task) {
     m_scenario = std::move(scenario);
-    m_scenario.data.reader = latestTableReader;
     read(task);
 }
 

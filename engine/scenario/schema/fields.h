@@ -17,9 +17,6 @@ inline constexpr Condition<Scenario> files{[](const Scenario& scenario) {
 inline constexpr Condition<Scenario> anyTable{
     [](const Scenario& scenario) { return scenario.data.source == DataSource::Csv; },
     "Applies only when data.source is csv."};
-inline constexpr Condition<Scenario> currentTable{
-    [](const Scenario& scenario) { return anyTable.of(scenario) && scenario.data.reader > 1; },
-    "Applies only when data.source is csv and data.reader is not 1."};
 inline constexpr Condition<Scenario> hiddenLayers{
     [](const Scenario& scenario) { return scenario.model.layers.size() > 2; },
     "Applies only to models with hidden layers."};
@@ -169,47 +166,40 @@ inline constexpr auto fieldTable<DataSettings> = std::tuple{
         "The column to predict: its name, or its number from 1. If empty, it is inferred from the "
         "table.",
         line(1000)}
-        .with(when::currentTable),
+        .with(when::anyTable),
     Field{"drop", &DataSettings::drop, "Columns to drop",
         "Comma-separated names or numbers of columns that are not inputs.", line(20000)}
-        .with(when::currentTable),
+        .with(when::anyTable),
     Field{"keep", &DataSettings::keep, "Columns to keep",
         "Columns to use as inputs even if they look like IDs or free text.", line(20000)}
-        .with(when::currentTable),
+        .with(when::anyTable),
     Field{"categorical", &DataSettings::categorical, "Categorical columns",
         "Columns whose values are categories, exactly as written, even if they are numbers.",
         line(20000)}
-        .with(when::currentTable),
+        .with(when::anyTable),
     Field{"header_line", &DataSettings::headerLine, "Header line",
         "The line with the column names, or 0 if there is none. Lines above it are skipped. If not "
         "set, it is inferred.",
         {0, 10000}}
-        .with(when::currentTable),
+        .with(when::anyTable),
     Field{"separator", &DataSettings::separator, "Separator",
         "The character between fields, or \"tab\" or \"space\". If empty, it is inferred.",
         lines(16)}
-        .with(when::currentTable),
+        .with(when::anyTable),
     Field{"decimal", &DataSettings::decimal, "Decimal mark",
         "A point or a comma. If empty, it is inferred for each column.", line(16)}
-        .with(when::currentTable),
+        .with(when::anyTable),
     Field{"encoding", &DataSettings::encoding, "Text encoding",
         "The encoding of the file, such as GBK or Shift_JIS. If empty, Unicode or Windows-1252 is "
         "detected.",
         line(40)}
-        .with(when::currentTable),
+        .with(when::anyTable),
     Field{"test_fraction", &DataSettings::testFraction, "Test fraction",
         "The fraction of each class that is held out for testing.", {0.001, 0.9}}
-        .with(when::currentTable),
+        .with(when::anyTable),
     Field{"split_seed", &DataSettings::splitSeed, "Split seed",
         "Seed of the train/test split. It is separate from the scenario's seed, so repeated runs "
         "share one test set."}
-        .with(when::currentTable),
-    Field{"reader", &DataSettings::reader, "Table reader version",
-        "New scenarios for a table use version 4. Version 3 may take a pandas index or the words "
-        "of a single column as inputs. Version 2 also reads numbers with units as text, does "
-        "not read ARFF, and takes the first column as the label less often. Version 1 has numeric "
-        "inputs, the label last, and every fifth row for testing.",
-        {1, 4}}
         .with(when::anyTable),
     Field{"samples", &DataSettings::samples, "Dataset size",
         "Number of training samples to assume instead of the dataset. This makes the scenario a "
