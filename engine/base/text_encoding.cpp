@@ -55,8 +55,8 @@ bool isLatinScript(std::string_view bytes) {
 DecodedText convertToUtf8(std::string_view bytes, const std::string& encoding) {
     iconv_t opened = iconv_open("UTF-8", encoding.c_str());
     if (reinterpret_cast<std::intptr_t>(opened) == -1)
-        throw FileError(
-            "the text encoding \"" + encoding + "\" is not known; `iconv -l` lists the names");
+        throw FileError(phrase(
+            "the text encoding \"%1\" is not known; `iconv -l` lists the names", {encoding}));
     const auto closeConverter = [](iconv_t converter) { iconv_close(converter); };
     const std::unique_ptr<void, decltype(closeConverter)> converter(opened);
     const std::size_t unit = encoding.starts_with("UTF-32") ? 4

@@ -42,15 +42,20 @@ std::vector<Fault> checkAgainstModel(const Dataset& part, const Scenario& scenar
     fitting += ", " + std::to_string(outputs) + ']';
     if (layers.front() != part.features)
         faults.push_back({"model.layers",
-            "the first layer has " + std::to_string(layers.front()) + " inputs, but the "
-                + (images ? "images of " : "samples of ") + source + " have "
-                + std::to_string(part.features) + (images ? " pixels" : " values") + "; use "
-                + fitting});
+            images
+                ? phrase(
+                    "the first layer has %1 inputs, but the images of %2 have %3 pixels; use %4",
+                    {layers.front(), source, part.features, fitting})
+                : phrase(
+                    "the first layer has %1 inputs, but the samples of %2 have %3 values; use %4",
+                    {layers.front(), source, part.features, fitting})});
     if (layers.back() != outputs)
         faults.push_back({"model.layers",
-            "the last layer has " + std::to_string(layers.back()) + " outputs, but " + source
-                + " has " + std::to_string(outputs)
-                + (part.outputs > 0 ? " target per sample" : " classes") + "; use " + fitting});
+            part.outputs > 0
+                ? phrase("the last layer has %1 outputs, but %2 has %3 target per sample; use %4",
+                    {layers.back(), source, outputs, fitting})
+                : phrase("the last layer has %1 outputs, but %2 has %3 classes; use %4",
+                    {layers.back(), source, outputs, fitting})});
     return faults;
 }
 
@@ -66,16 +71,20 @@ void requireTrainable(const Scenario& scenario) {
 void requireOneStep(const Scenario& scenario, std::int64_t samples) {
     if (stepsPerEpoch(scenario, samples) >= 1)
         return;
-    const std::string replicas = splitsModel(scenario.architecture.kind) ? "replicas" : "workers";
+    const Phrase replicas
+        = splitsModel(scenario.architecture.kind) ? phrase("replicas") : phrase("workers");
     const int batches = scenario.training.accumulationSteps;
+    const Phrase batch = batches > 1
+        ? phrase("%1 and %2 accumulated batches", {scenario.training.batch, batches})
+        : Phrase(scenario.training.batch);
+    const Phrase available = scenario.data.source == DataSource::Csv
+        ? phrase("%1 after holding out the test samples", {samples})
+        : Phrase(samples);
     throw ScenarioError("training.batch",
-        std::to_string(replicaCount(scenario)) + ' ' + replicas + " with batch size "
-            + std::to_string(scenario.training.batch)
-            + (batches > 1 ? " and " + std::to_string(batches) + " accumulated batches" : "")
-            + " need " + std::to_string(globalBatch(scenario)) + " samples per step, but "
-            + sourceName(scenario.data) + " has " + std::to_string(samples)
-            + (scenario.data.source == DataSource::Csv ? " after holding out the test samples" : "")
-            + "; use a smaller batch or fewer " + replicas);
+        phrase("%1 %2 with batch size %3 need %4 samples per step, but %5 has %6; use a smaller "
+               "batch or fewer %2",
+            {replicaCount(scenario), replicas, batch, globalBatch(scenario),
+                sourceName(scenario.data), available}));
 }
 
 } // namespace ringside

@@ -65,10 +65,11 @@ std::string findFile(const std::string& place, const std::string& name) {
             found.push_back(entry.path());
     std::ranges::sort(found);
     if (found.empty())
-        throw FileError("cannot find " + name + " or " + name + ".gz in the folder " + place);
+        throw FileError(phrase("cannot find %1 or %1.gz in the folder %2", {name, place}));
     if (!found.back().starts_with(found.front()))
-        throw FileError(place + " holds several data sets (" + found.front() + ", " + found.back()
-            + "); append the start of one set's file names to data.path");
+        throw FileError(phrase("%1 holds several data sets (%2, %3); append the start of one set's "
+                               "file names to data.path",
+            {place, found.front(), found.back()}));
     return found.front();
 }
 
@@ -80,8 +81,8 @@ IdxArray readLabels(const std::string& folder, Part part, std::string& path) {
     path = findFile(folder, partName(part) + "-labels-idx1-ubyte");
     IdxArray labels = readIdx(path);
     if (labels.sizes.size() != 1)
-        throw FileError(path + " has " + std::to_string(labels.sizes.size())
-            + " dimensions, but a label file must have 1");
+        throw FileError(phrase(
+            "%1 has %2 dimensions, but a label file must have 1", {path, labels.sizes.size()}));
     return labels;
 }
 
@@ -89,9 +90,8 @@ void checkLabels(const IdxArray& labels, int classes, const std::string& path) {
     const auto wrong
         = std::ranges::find_if(labels.values, [&](std::uint8_t label) { return label >= classes; });
     if (wrong != labels.values.end())
-        throw FileError(path + ": sample " + std::to_string(wrong - labels.values.begin())
-            + " has label " + std::to_string(*wrong) + ", but the classes are 0 to "
-            + std::to_string(classes - 1));
+        throw FileError(phrase("%1: sample %2 has label %3, but the classes are 0 to %4",
+            {path, wrong - labels.values.begin(), int(*wrong), classes - 1}));
 }
 
 std::shared_ptr<const Dataset> loadFolder(const std::string& folder, Part part, int classes) {
@@ -101,10 +101,11 @@ std::shared_ptr<const Dataset> loadFolder(const std::string& folder, Part part, 
     const std::string imagesPath = findFile(folder, partName(part) + "-images-idx3-ubyte");
     IdxArray images = readIdx(imagesPath);
     if (images.sizes.size() < 2)
-        throw FileError(imagesPath + " has 1 dimension, but an image file must have 2 or 3");
+        throw FileError(
+            phrase("%1 has 1 dimension, but an image file must have 2 or 3", {imagesPath}));
     if (images.sizes[0] != labels.sizes[0])
-        throw FileError(imagesPath + " has " + std::to_string(images.sizes[0]) + " images, but "
-            + labelsPath + " has " + std::to_string(labels.sizes[0]) + " labels");
+        throw FileError(phrase("%1 has %2 images, but %3 has %4 labels",
+            {imagesPath, images.sizes[0], labelsPath, labels.sizes[0]}));
     Dataset data{.samples = images.sizes[0],
         .features = static_cast<int>(images.values.size() / images.sizes[0]),
         .classes = classes,
@@ -124,9 +125,9 @@ int countClasses(const std::string& folder) {
 std::string installedFashionMnist() {
     std::error_code ignored;
     if (!std::filesystem::is_directory(fashionMnistFolder, ignored))
-        throw FileError(std::string("cannot find ") + fashionMnistFolder
-            + "; install the Debian package dataset-fashion-mnist, or use data.source "
-              "fashion-mini");
+        throw FileError(phrase("cannot find %1; install the Debian package dataset-fashion-mnist, "
+                               "or use data.source fashion-mini",
+            {fashionMnistFolder}));
     return fashionMnistFolder;
 }
 

@@ -68,9 +68,9 @@ private:
             throw std::bad_alloc();
         } else if (status == Z_BUF_ERROR
             || (status == Z_OK && inputUsedUp && m_stream.avail_out > 0)) {
-            throw FileError(m_name + " is truncated: its gzip data is incomplete");
+            throw FileError(phrase("%1 is truncated: its gzip data is incomplete", {m_name}));
         } else if (status != Z_OK) {
-            throw FileError(m_name + " is damaged: its gzip data cannot be unpacked");
+            throw FileError(phrase("%1 is damaged: its gzip data cannot be unpacked", {m_name}));
         }
     }
 
@@ -96,8 +96,8 @@ std::size_t checkInflatedSize(
     while (const std::size_t count = inflater.read(buffer))
         if ((size += count)
             > (stated > limit ? limit / 8 : limit)) // a truncated file has no valid size
-            throw FileError(name + " unpacks to more than " + std::to_string(limit) + " bytes"
-                + (size > limit ? "" : " according to its gzip trailer"));
+            throw FileError(phrase("%1 unpacks to more than %2 bytes", {name, limit})
+                + cliOnly(size > limit ? "" : " according to its gzip trailer"));
     return size;
 }
 
@@ -119,7 +119,7 @@ std::vector<std::uint8_t> inflateGzip(
         result.resize(std::min(limit + 1, std::max(firstRoom, 2 * result.size())));
         size += inflater.read(std::span(result).subspan(size));
         if (size > limit)
-            throw FileError(name + " unpacks to more than " + std::to_string(limit) + " bytes");
+            throw FileError(phrase("%1 unpacks to more than %2 bytes", {name, limit}));
     } while (size == result.size());
     result.resize(size);
     return result;

@@ -23,8 +23,8 @@ struct IdxHeader {
     std::size_t bytes() const { return magicSize + 4 * sizes.size(); }
 };
 
-std::string fileEnds(const std::string& name, std::size_t size) {
-    return name + " ends at byte " + std::to_string(size) + ", inside its IDX header";
+Phrase fileEnds(const std::string& name, std::size_t size) {
+    return phrase("%1 ends at byte %2, inside its IDX header", {name, size});
 }
 
 std::uint32_t bigEndian(std::span<const std::uint8_t> four) {
@@ -36,14 +36,15 @@ void checkMagic(std::span<const std::uint8_t> content, const std::string& name) 
     if (content.size() < magicSize)
         throw FileError(fileEnds(name, content.size()));
     if (content[0] != 0 || content[1] != 0)
-        throw FileError(name + " is not an IDX file: bytes 0 and 1 must be 0");
+        throw FileError(phrase("%1 is not an IDX file: bytes 0 and 1 must be 0", {name}));
     constexpr std::uint8_t unsignedByte = 0x08;
     if (content[2] != unsignedByte)
-        throw FileError(name + " holds values of type " + std::to_string(content[2])
-            + " (byte 2); only unsigned bytes (type 8) are supported");
+        throw FileError(phrase(
+            "%1 holds values of type %2 (byte 2); only unsigned bytes (type 8) are supported",
+            {name, int(content[2])}));
     if (content[3] < 1 || content[3] > 3)
-        throw FileError(name + " has " + std::to_string(content[3])
-            + " dimensions (byte 3); only 1 to 3 are supported");
+        throw FileError(phrase(
+            "%1 has %2 dimensions (byte 3); only 1 to 3 are supported", {name, int(content[3])}));
 }
 
 // Reads the header only; `content` may be longer or the start of a longer file.
@@ -63,8 +64,11 @@ IdxHeader parseHeader(std::span<const std::uint8_t> content, const std::string& 
         header.values *= header.sizes.back();
     }
     if (header.values == 0 || header.values > largestFile)
-        throw FileError(name + " declares " + (header.values == 0 ? "no" : "more than 2^30")
-            + " values in its header (bytes 4 to " + std::to_string(header.bytes() - 1) + ")");
+        throw FileError(header.values == 0
+                ? phrase("%1 declares no values in its header (bytes 4 to %2)",
+                    {name, header.bytes() - 1})
+                : phrase("%1 declares more than 2^30 values in its header (bytes 4 to %2)",
+                    {name, header.bytes() - 1}));
     return header;
 }
 
@@ -73,25 +77,24 @@ std::vector<std::uint8_t> readWhole(const std::string& path) {
     // Scenarios are JSON, and both JSON and Qt store such bytes as U+FFFD.
     if (decodeText(path, "UTF-8").invalidLine > 0
         || (path.find("\uFFFD") != path.npos && !std::filesystem::exists(path, failure)))
-        throw FileError(
-            "cannot read " + path + ": its path is not valid UTF-8. Rename the file or its folder");
+        throw FileError(phrase(
+            "cannot read %1: its path is not valid UTF-8. Rename the file or its folder", {path}));
     // A folder, pipe or device could give endless bytes or block for ever.
     if (!std::filesystem::is_regular_file(path, failure))
-        throw FileError("cannot read " + path + ": "
-            + (std::filesystem::exists(path, failure) ? "it is not a regular file"
-                                                      : "there is no such file"));
+        throw FileError(std::filesystem::exists(path, failure)
+                ? phrase("cannot read %1: it is not a regular file", {path})
+                : phrase("cannot read %1: there is no such file", {path}));
     protectInput(path, InputKind::Data);
     std::ifstream file(path, std::ios::binary);
     const std::uintmax_t size = std::filesystem::file_size(path, failure);
     if (!file || failure)
-        throw FileError("cannot read " + path + ": it cannot be opened");
+        throw FileError(phrase("cannot read %1: it cannot be opened", {path}));
     if (size > largestFile)
-        throw FileError("cannot read " + path + ": it is larger than 1 GiB");
+        throw FileError(phrase("cannot read %1: it is larger than 1 GiB", {path}));
     std::vector<std::uint8_t> content(size);
     file.read(reinterpret_cast<char*>(content.data()), static_cast<std::streamsize>(size));
     if (static_cast<std::uintmax_t>(file.gcount()) != size)
-        throw FileError(
-            "cannot read " + path + ": it ended after " + std::to_string(file.gcount()) + " bytes");
+        throw FileError(phrase("cannot read %1: it ended after %2 bytes", {path, file.gcount()}));
     return content;
 }
 
@@ -101,9 +104,9 @@ IdxArray parseIdx(std::vector<std::uint8_t> content, const std::string& name) {
     IdxHeader header = parseHeader(content, name);
     const std::uint64_t stated = header.bytes() + header.values;
     if (content.size() != stated)
-        throw FileError(name + " is " + std::to_string(content.size())
-            + " bytes long, but according to its header the length should be "
-            + std::to_string(stated));
+        throw FileError(
+            phrase("%1 is %2 bytes long, but according to its header the length should be %3",
+                {name, content.size(), stated}));
     content.erase(content.begin(), content.begin() + static_cast<std::ptrdiff_t>(header.bytes()));
     return {std::move(header.sizes), std::move(content)};
 }

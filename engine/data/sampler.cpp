@@ -19,10 +19,10 @@ Sampler::Sampler(std::int64_t samples, int workers, int batch, std::uint64_t see
             "a sampler needs at least one worker, a positive batch size and at most 2^32 samples");
     m_stepsPerEpoch = samples / (std::int64_t{workers} * batch);
     if (m_stepsPerEpoch < 1)
-        throw ScenarioError({{"training.batch",
-            std::to_string(workers) + " workers with a batch size of " + std::to_string(batch)
-                + " need more samples per step than the " + std::to_string(samples)
-                + " samples of the training set; use a smaller batch"}});
+        throw ScenarioError("training.batch",
+            phrase("%1 workers with a batch size of %2 need more samples per step than the %3 "
+                   "samples of the training set; use a smaller batch",
+                {workers, batch, samples}));
 }
 
 std::span<const std::uint32_t> Sampler::batch(Step step, Rank rank) {

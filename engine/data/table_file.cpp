@@ -34,7 +34,7 @@ std::shared_ptr<const LoadedTable> readTableFile(const DataSettings& data, Table
             shareDataset(*datasetOf(std::move(table.train), table.report)),
             datasetOf(std::move(table.test), table.report)});
     } catch (const TableError& error) {
-        throw FileError(data.path + ": " + error.what());
+        throw FileError(data.path + ": " + error.message());
     }
 }
 

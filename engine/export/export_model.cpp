@@ -48,9 +48,9 @@ Metadata tableMetadata(const RunResult& run) {
         metadata["test_lines"] = table->report.testLines;
     }
     if (!summary.contains("inputs"))
-        throw FileError(
-            "The input scaling is not stored in the run file, and cannot be recovered from "
-            + run.scenario.data.path + ". Repeat the run.");
+        throw FileError(phrase("The input scaling is not stored in the run file, and cannot be "
+                               "recovered from %1. Repeat the run.",
+            {run.scenario.data.path}));
     for (Metadata& input : summary["inputs"]) {
         if (!input.is_object())
             throw FileError("The run file's data summary is damaged.");
@@ -134,8 +134,9 @@ void exportTestData(const std::string& runFile, const std::string& path) {
     const auto test = loadData(scenario, Part::Test);
     if (scenario.data.source == DataSource::Csv
         && !unchangedTable(scenario, readRecordedData(runFile)))
-        throw FileError("Cannot export the test data: " + scenario.data.path
-            + " no longer gives the samples that the run used. Repeat the run.");
+        throw FileError(phrase("Cannot export the test data: %1 no longer gives the samples that "
+                               "the run used. Repeat the run.",
+            {scenario.data.path}));
     std::vector<std::uint32_t> indices(std::size_t(test->samples));
     std::iota(indices.begin(), indices.end(), 0U);
     Rows rows;

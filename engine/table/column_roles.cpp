@@ -113,7 +113,7 @@ const TableColumn& chooseLabel(const ParsedTable& table, const std::vector<Colum
     const DataSettings& settings, TableNotes& notes) {
     const auto named = columnsNamed(table.columns, settings.label, "data.label");
     if (named.size() > 1)
-        throw ScenarioError("data.label", "must name one column");
+        throw ScenarioError("data.label", phrase("must name one column"));
     if (!named.empty())
         return table.columns[*named.begin()];
     for (const bool withIds : {false, true}) {

@@ -177,13 +177,15 @@ std::optional<std::size_t> findColumn(
     std::string names;
     for (const TableColumn& column : columns)
         if (!column.name.empty() && (column.index < maxListed || &column == &columns.back()))
-            names += (names.empty()                     ? " or one of "
+            names += (names.empty()                     ? ""
                              : column.index > maxListed ? ", ..., "
                                                         : ", ")
                 + column.title();
     throw ScenarioError(field,
-        "the table has no column " + quotedCell(name) + "; use a number from 1 to "
-            + std::to_string(columns.size()) + names);
+        names.empty() ? phrase("the table has no column %1; use a number from 1 to %2",
+            {quotedCell(name), columns.size()})
+                      : phrase("the table has no column %1; use a number from 1 to %2 or one of %3",
+                          {quotedCell(name), columns.size(), names}));
 }
 
 } // namespace

@@ -16,92 +16,125 @@ struct IssuePattern {
 
 constexpr IssuePattern issuePatterns[]{
     {TableIssue::GuessedEncoding,
-        "The file is not UTF-8 and was read as Windows-1252. If %1 looks wrong, set "
-        "data.encoding."},
+        translatable("The file is not UTF-8 and was read as Windows-1252. If %1 looks wrong, set "
+                     "data.encoding.")},
     {TableIssue::SkippedPreamble,
-        "Skipped text above the data, starting in line %1 (lines: %2). If this is wrong, set "
-        "data.header_line."},
+        translatable(
+            "Skipped text above the data, starting in line %1 (lines: %2). If this is wrong, set "
+            "data.header_line.")},
     {TableIssue::GuessedHeader,
-        "Line %1 was read as the header. If it is a sample, set data.header_line to 0."},
-    {TableIssue::SkippedRagged, "Skipped line %1: expected %3 fields, found %2."},
-    {TableIssue::SkippedHeader, "Skipped line %1, which repeats the header."},
-    {TableIssue::SkippedTotal, "Skipped line %1, which looks like a totals row."},
+        translatable(
+            "Line %1 was read as the header. If it is a sample, set data.header_line to 0.")},
+    {TableIssue::SkippedRagged, translatable("Skipped line %1: expected %3 fields, found %2.")},
+    {TableIssue::SkippedHeader, translatable("Skipped line %1, which repeats the header.")},
+    {TableIssue::SkippedTotal, translatable("Skipped line %1, which looks like a totals row.")},
     {TableIssue::GuessedDecimal,
-        "In column %1, %2 was read as %3. If this is wrong, set data.decimal."},
+        translatable("In column %1, %2 was read as %3. If this is wrong, set data.decimal.")},
     {TableIssue::MixedDecimals,
-        "Column %1 mixes decimal points and decimal commas; both were accepted."},
+        translatable("Column %1 mixes decimal points and decimal commas; both were accepted.")},
     {TableIssue::StrayText,
-        "In column %1, text such as %2 in line %3 counts as missing (cells: %4). To read the "
-        "column as categories, set data.categorical."},
+        translatable(
+            "In column %1, text such as %2 in line %3 counts as missing (cells: %4). To read the "
+            "column as categories, set data.categorical.")},
     {TableIssue::MixedTypes,
-        "Column %1 mixes numbers with text such as %2 in line %3, so it was read as text."},
+        translatable(
+            "Column %1 mixes numbers with text such as %2 in line %3, so it was read as text.")},
     {TableIssue::MixedUnits,
-        "Column %1 mixes units, such as %2 and %3, so it was read as text. To use it as a number, "
-        "convert it to one unit."},
+        translatable("Column %1 mixes units, such as %2 and %3, so it was read as text. To use it "
+                     "as a number, "
+                     "convert it to one unit.")},
     {TableIssue::MergedSpelling,
-        "In column %1, %2 was read as %3. To keep both, add the column to data.categorical."},
-    {TableIssue::SimilarSpelling, "In column %1, %2 and %3 count as different values."},
+        translatable(
+            "In column %1, %2 was read as %3. To keep both, add the column to data.categorical.")},
+    {TableIssue::SimilarSpelling,
+        translatable("In column %1, %2 and %3 count as different values.")},
     {TableIssue::DroppedId,
-        "Dropped column %1, which looks like a row number or ID. To use it, set data.keep."},
+        translatable(
+            "Dropped column %1, which looks like a row number or ID. To use it, set data.keep.")},
     {TableIssue::PossibleId,
-        "Column %1 is an input, but may be a row number or ID. To leave it out, set data.drop."},
+        translatable("Column %1 is an input, but may be a row number or ID. To leave it out, set "
+                     "data.drop.")},
     {TableIssue::DroppedText,
-        "Dropped column %1, which has too many distinct text values, such as %2. Convert dates and "
-        "values with units to plain numbers; to one-hot encode it, set data.keep."},
+        translatable("Dropped column %1, which has too many distinct text values, such as %2. "
+                     "Convert dates and "
+                     "values with units to plain numbers; to one-hot encode it, set data.keep.")},
     {TableIssue::GuessedLabel,
-        "Column %1 was chosen as the label, but it could also be column %2. To choose, set "
-        "data.label."},
+        translatable(
+            "Column %1 was chosen as the label, but it could also be column %2. To choose, set "
+            "data.label.")},
     {TableIssue::GuessedRegression,
-        "Column %1 has many different whole numbers and is used for regression, not as classes."},
+        translatable("Column %1 has many different whole numbers and is used for regression, not "
+                     "as classes.")},
     {TableIssue::ManyClasses,
-        "Column %1 is read as %2 classes. If its numbers are quantities, use regression."},
+        translatable(
+            "Column %1 is read as %2 classes. If its numbers are quantities, use regression.")},
     {TableIssue::LabelCopy,
-        "Input column %1 matches the label one to one, which inflates the accuracy. To leave it "
-        "out, set data.drop."},
-    {TableIssue::RareClass, "In label column %1, class %2 occurs only in line %3."},
+        translatable("Input column %1 matches the label one to one, which inflates the accuracy. "
+                     "To leave it "
+                     "out, set data.drop.")},
+    {TableIssue::RareClass, translatable("In label column %1, class %2 occurs only in line %3.")},
     {TableIssue::DominantClass,
-        "Class %1 has %2 % of the rows, so always predicting it already gives that accuracy."},
+        translatable(
+            "Class %1 has %2 % of the rows, so always predicting it already gives that accuracy.")},
     {TableIssue::MissingLabels,
-        "Skipped rows without a label in column %1, starting in line %2 (rows: %3)."},
+        translatable("Skipped rows without a label in column %1, starting in line %2 (rows: %3).")},
     {TableIssue::MissingInputs,
-        "Filled missing values in column %1 with the training mean, starting in line %2 (cells: "
-        "%3)."},
-    {TableIssue::MoreNotes, "Similar warnings not shown: %1."},
-    {TableIssue::BinaryFile, "The file is not text; its format is %1. Save or unpack it as CSV."},
+        translatable("Filled missing values in column %1 with the training mean, starting in line "
+                     "%2 (cells: "
+                     "%3).")},
+    {TableIssue::MoreNotes, translatable("Similar warnings not shown: %1.")},
+    {TableIssue::BinaryFile,
+        translatable("The file is not text; its format is %1. Save or unpack it as CSV.")},
     {TableIssue::WrongEncoding,
-        "Line %1 is not %2 text. Save the file as UTF-8, or set data.encoding, for example to "
-        "Windows-1251 (Russian), CP932 (Japanese), GBK (Chinese) or UTF-16LE."},
+        translatable(
+            "Line %1 is not %2 text. Save the file as UTF-8, or set data.encoding, for example to "
+            "Windows-1251 (Russian), CP932 (Japanese), GBK (Chinese) or UTF-16LE.")},
     {TableIssue::TextFormat,
-        "The file is not a delimited table; its format is %1. Save the table as CSV."},
-    {TableIssue::NoRows, "The file contains no data rows."},
+        translatable(
+            "The file is not a delimited table; its format is %1. Save the table as CSV.")},
+    {TableIssue::NoRows, translatable("The file contains no data rows.")},
     {TableIssue::OneColumn,
-        "Line %1 has one column, but an input and a label are needed. If the table has more "
-        "columns, set data.separator."},
+        translatable(
+            "Line %1 has one column, but an input and a label are needed. If the table has more "
+            "columns, set data.separator.")},
     {TableIssue::Ragged,
-        "Many lines have the wrong number of fields. Line %1: expected %3, found %2. Check the "
-        "quotes and data.separator."},
-    {TableIssue::TooWide, "The table has more than %1 columns or inputs."},
-    {TableIssue::TooLarge, "The table has more than %1 million values. Use fewer rows or columns."},
-    {TableIssue::TooFewRows, "At least 5 rows with a label are needed, but the table has %1."},
-    {TableIssue::NoInputs, "No column is left as an input. Check data.drop."},
+        translatable(
+            "Many lines have the wrong number of fields. Line %1: expected %3, found %2. Check the "
+            "quotes and data.separator.")},
+    {TableIssue::TooWide, translatable("The table has more than %1 columns or inputs.")},
+    {TableIssue::TooLarge,
+        translatable("The table has more than %1 million values. Use fewer rows or columns.")},
+    {TableIssue::TooFewRows,
+        translatable("At least 5 rows with a label are needed, but the table has %1.")},
+    {TableIssue::NoInputs, translatable("No column is left as an input. Check data.drop.")},
     {TableIssue::OnlyText,
-        "No column is left as an input. Dropped for having too many distinct text values, such as "
-        "%2: column %1. Convert text and dates to numbers, or set data.keep to one-hot encode "
-        "them."},
+        translatable(
+            "No column is left as an input. Dropped for having too many distinct text values, such "
+            "as "
+            "%2: column %1. Convert text and dates to numbers, or set data.keep to one-hot encode "
+            "them.")},
     {TableIssue::OnlyIds,
-        "No column is left as an input. Dropped as a row number or ID: column %1. To use it, set "
-        "data.keep."},
+        translatable("No column is left as an input. Dropped as a row number or ID: column %1. To "
+                     "use it, set "
+                     "data.keep.")},
     {TableIssue::OnlyConstants,
-        "No column is left as an input. Dropped for having only one value: column %1."},
-    {TableIssue::OnlyEmpty, "No column is left as an input. Dropped for being empty: column %1."},
+        translatable(
+            "No column is left as an input. Dropped for having only one value: column %1.")},
+    {TableIssue::OnlyEmpty,
+        translatable("No column is left as an input. Dropped for being empty: column %1.")},
     {TableIssue::OneClass,
-        "The label, column %1, has only one value. Set data.label to another column, such as %2."},
+        translatable("The label, column %1, has only one value. Set data.label to another column, "
+                     "such as %2.")},
     {TableIssue::NotClasses,
-        "The label, column %1, has too many different values for classification. Set data.label to "
-        "another column, or for regression set model.loss to mean_squared_error and end "
-        "model.layers with 1."},
-    {TableIssue::TextTarget, "Column %1 contains text, but regression needs numeric targets."},
-    {TableIssue::TooManyCategories, "Column %1 has more than %2 distinct text values."},
+        translatable(
+            "The label, column %1, has too many different values for classification. Set "
+            "data.label to "
+            "another column, or for regression set model.loss to mean_squared_error and end "
+            "model.layers with 1.")},
+    {TableIssue::TextTarget,
+        translatable("Column %1 contains text, but regression needs numeric targets.")},
+    {TableIssue::TooManyCategories,
+        translatable("Column %1 has more than %2 distinct text values.")},
 };
 static_assert(std::size(issuePatterns) == std::size_t(TableIssue::Count));
 
@@ -109,19 +142,6 @@ static_assert(std::size(issuePatterns) == std::size_t(TableIssue::Count));
 
 const char* messagePattern(TableIssue issue) {
     return std::ranges::find(issuePatterns, issue, &IssuePattern::issue)->text;
-}
-
-std::string TableNote::text(std::string_view pattern) const {
-    std::string result;
-    for (; !pattern.empty(); pattern.remove_prefix(1))
-        if (pattern.size() > 1 && pattern[0] == '%'
-            && std::size_t(pattern[1] - '1') < arguments.size()) {
-            pattern.remove_prefix(1);
-            result += arguments[std::size_t(pattern[0] - '1')];
-        } else {
-            result += pattern[0];
-        }
-    return result;
 }
 
 void TableNotes::add(TableNote note) {

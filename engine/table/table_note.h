@@ -63,22 +63,15 @@ const char* messagePattern(TableIssue issue);
 
 struct TableNote {
     TableIssue issue;
-    std::vector<std::string> arguments;
+    std::vector<Phrase> arguments;
 
-    /// Fills in `pattern`, which may be a translation.
-    std::string text(std::string_view pattern) const;
-    std::string text() const { return text(messagePattern(issue)); }
+    Phrase message() const { return Phrase::composite(messagePattern(issue), arguments); }
+    std::string text() const { return message().english(); }
 };
 
 template <typename... Arguments>
 TableNote tableNote(TableIssue issue, const Arguments&... arguments) {
-    [[maybe_unused]] const auto asText = [](const auto& argument) {
-        if constexpr (requires { std::to_string(argument); })
-            return std::to_string(argument);
-        else
-            return std::string(argument);
-    };
-    return {issue, {asText(arguments)...}};
+    return {issue, {Phrase(arguments)...}};
 }
 
 /// Collects warnings. It keeps the first few of each kind and counts the rest.
@@ -98,7 +91,7 @@ class TableError : public FileError {
 public:
     template <typename... Arguments>
     explicit TableError(TableIssue issue, const Arguments&... arguments)
-        : FileError(tableNote(issue, arguments...).text())
+        : FileError(tableNote(issue, arguments...).message())
         , m_note(tableNote(issue, arguments...)) { }
     const TableNote& note() const { return m_note; }
 

@@ -266,7 +266,8 @@ private slots:
         QTEST(int(report.labelColumn()) + 1, "label");
         const auto note
             = std::ranges::find(report.notes, TableIssue::GuessedLabel, &TableNote::issue);
-        QTEST(note == report.notes.end() ? QString() : QString::fromStdString(note->arguments[1]),
+        QTEST(note == report.notes.end() ? QString()
+                                         : QString::fromStdString(note->arguments[1].english()),
             "rival");
     }
 

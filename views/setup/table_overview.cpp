@@ -70,11 +70,12 @@ constexpr std::pair<TableIssue, const char*> previewPatterns[]{
 };
 
 QString translatedNote(const TableNote& note) {
-    QString pattern = QCoreApplication::translate("TableNote", messagePattern(note.issue));
+    std::vector<std::string> values(note.arguments.begin(), note.arguments.end());
     for (const auto& [issue, text] : previewPatterns)
         if (issue == note.issue)
-            pattern = TableOverviewText::tr(text);
-    return QString::fromStdString(note.text(pattern.toStdString()));
+            return QString::fromStdString(
+                filledPattern(TableOverviewText::tr(text).toStdString(), values));
+    return errorText(note.message());
 }
 
 TableOverview::Column columnOverview(const ParsedTable& table, const TableColumn& column) {
