@@ -11,6 +11,7 @@
 #include "engine/record/measured_scenario.h"
 #include "engine/record/overview_reader.h"
 #include "engine/results/data_check.h"
+#include "engine/scenario/adaptation/typed_edit.h"
 #include "engine/scenario/architectures.h"
 #include "engine/scenario/cluster/network_as_measured.h"
 #include "engine/scenario/code/python_code.h"
@@ -18,6 +19,7 @@
 #include "engine/scenario/presets/gpus.h"
 #include "engine/scenario/presets/model_config.h"
 #include "engine/scenario/schema/data_path.h"
+#include "engine/scenario/schema/json_text.h"
 #include "engine/scenario/schema/nearest_name.h"
 #include "engine/scenario/schema/quantity_parser.h"
 #include "engine/scenario/schema/scenario_json.h"
@@ -60,11 +62,25 @@ bool looksLikePath(const std::string& name) {
                               : "the closest built-in scenario is \"" + likely + "\"."));
 }
 
+/// For a stored scenario whose table is now read with other inputs or classes. Typed settings of
+/// the data or model are the user's to get right.
+void refitLayers(Scenario& scenario, const std::vector<std::string>& settings) {
+    const auto changesShape = [](const std::string& path) {
+        return path.starts_with("data.") || path.starts_with("model.");
+    };
+    if (std::ranges::none_of(assignedSettings(settings), changesShape)
+        && fitLayersToTable(scenario))
+        say("note: model.layers is now " + jsonText(nlohmann::json(scenario.model.layers))
+            + ", to fit the inputs and classes of the table.");
+}
+
 /// The scenario of a recorded run, with what was changed by hand.
-Scenario scenarioOfRun(const std::string& path) {
+Scenario scenarioOfRun(const std::string& path, const std::vector<std::string>& settings) {
     Scenario scenario = RunReader(path).scenario();
     if (const std::string change = dataChangeSince(path, scenario.data); !change.empty())
         say("warning: " + change + ", so the results may differ.");
+    else
+        refitLayers(scenario, settings);
     std::vector<ChangeEvent> changes;
     OverviewReader reader(path, scenario);
     readBatches(reader, [&changes](const RunBatch& batch) {
@@ -81,9 +97,11 @@ void tell(const FieldPaths& formerFields) {
         say(path + " is obsolete and was ignored.");
 }
 
-Scenario scenarioOfFile(const std::string& path) {
+Scenario scenarioOfFile(const std::string& path, const std::vector<std::string>& settings) {
     FieldPaths formerFields;
-    const Scenario scenario = uncheckedScenarioFile(path, &formerFields);
+    Scenario scenario = uncheckedScenarioFile(path, &formerFields);
+    if (std::erase(formerFields, "data.reader") > 0)
+        refitLayers(scenario, settings);
     // An imported scenario repeats its notes only if the whole shape is a guess.
     if (std::error_code ignored; scenario.notes.starts_with(assumedShapeNote)
         || (statesModelAssumptions(scenario)
@@ -125,7 +143,7 @@ Scenario loadUncheckedScenario(
         say("warning: --task has no effect, because SCENARIO is not a table; set model.loss and "
             "model.layers instead.");
     if (isFile(name))
-        return isRunFile(name) ? scenarioOfRun(name) : scenarioOfFile(name);
+        return isRunFile(name) ? scenarioOfRun(name, settings) : scenarioOfFile(name, settings);
     const auto& builtIn = builtInScenarios();
     const auto found = std::find_if(builtIn.begin(), builtIn.end(),
         [&](const BuiltInScenario& scenario) { return scenario.name == name; });

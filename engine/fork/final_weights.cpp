@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/fork/final_weights.h"
 
+#include "engine/data/table_scenario.h"
 #include "engine/fork/fork_weights.h"
 #include "engine/results/data_check.h"
 #include "engine/results/run_journal.h"
@@ -24,6 +25,9 @@ std::vector<float> recoveredWeights(const std::string& runFile, const RunResult&
     }
     if (const std::string change = dataChangeSince(runFile, run.scenario.data); !change.empty())
         throw FileError("Cannot recompute the weights: " + change + '.');
+    if (Scenario fitted = run.scenario; fitLayersToTable(fitted))
+        throw FileError(phrase("Cannot recompute the weights: the table is no longer read with the "
+                               "same inputs and classes. Repeat the run."));
     const ForkSource source = readForkSource(runFile, 0);
     const Step evaluated = stepsTrained(run.evaluations.back(), run.run)
         - (run.run.fork ? run.run.fork->firstStep : 0);

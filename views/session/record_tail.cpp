@@ -93,8 +93,10 @@ void RecordTail::openScenario(const QString& path) {
     try {
         FieldPaths formerFields;
         const std::string file = path.toStdString();
-        const Scenario scenario
+        Scenario scenario
             = isTable(file) ? scenarioOfTable(file) : scenarioFromFile(file, &formerFields);
+        if (std::erase(formerFields, "data.reader") > 0 && fitLayersToTable(scenario))
+            formerFields.emplace_back("model.layers");
         emit scenarioRead(m_generation, std::make_shared<const Scenario>(scenario));
         for (const std::string& field : formerFields)
             emit fieldLeftOut(m_generation, QString::fromStdString(field));

@@ -107,9 +107,6 @@ Scenario readScenario(
                          return std::ranges::count(first, fault.path, &Fault::path) > 0;
                      }),
         faults.end());
-    if (recorded && scenario.data.source == DataSource::Csv
-        && !value.contains(pointerTo("data.reader")))
-        scenario.data.reader = 1;
     if (scenario.model.transformer && splitsModel(scenario.architecture.kind)
         && !value.contains(pointerTo("architecture.zero_stage")))
         scenario.architecture.zeroStage = 0;

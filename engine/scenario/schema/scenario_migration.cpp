@@ -30,8 +30,8 @@ struct FormerValue {
 
 /// With the value that asks for nothing retired.
 const std::vector<FormerValue>& retiredFields() {
-    static const std::vector<FormerValue> fields{
-        {"cluster.time_dilation", "auto"}, {"earlier_rules", false}, {"unawaited_sends", false}};
+    static const std::vector<FormerValue> fields{{"cluster.time_dilation", "auto"},
+        {"earlier_rules", false}, {"unawaited_sends", false}, {"data.reader", 4}};
     return fields;
 }
 
@@ -57,6 +57,20 @@ ArchitectureKind statedKind(const nlohmann::json& scenario) {
     return stated.architecture.kind;
 }
 
+/// Leaves data.reader only in a table's scenario, where it says which reader the layers were for.
+void migrateTableReader(nlohmann::json& scenario, ScenarioSource source) {
+    if (!scenario.contains("data") || !scenario["data"].is_object())
+        return;
+    nlohmann::json& data = scenario["data"];
+    if (!FormerValue{"data.source", "csv"}.isStatedIn(scenario)) {
+        data.erase("reader");
+        return;
+    }
+    data.emplace("reader", source.isRecorded ? 1 : 2);
+    if (data["reader"] == 1)
+        data["label"] = "-1"; // the last column, even if another one is named "last"
+}
+
 void migrateVersion1(nlohmann::json& scenario, ScenarioSource source) {
     const ArchitectureKind kind = statedKind(scenario);
     for (const FormerDefault& former : formerDefaults()) {
@@ -70,6 +84,7 @@ void migrateVersion1(nlohmann::json& scenario, ScenarioSource source) {
     if (source.isRecorded && !scenario.contains("earlier_rules")
         && FormerValue{"cluster.emulate", false}.isStatedIn(scenario))
         scenario["cluster"].erase("stragglers");
+    migrateTableReader(scenario, source);
     scenario["ringside"] = scenarioVersion;
 }
 
