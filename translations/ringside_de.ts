@@ -6606,6 +6606,242 @@
         <source>Run &quot;%1&quot; has no %2.</source>
         <translation>Im Lauf „%1“ gibt es %2 nicht.</translation>
     </message>
+    <message>
+        <source>the text encoding &quot;%1&quot; is not known; `iconv -l` lists the names</source>
+        <translation>Die Textkodierung „%1“ ist unbekannt; `iconv -l` listet die Namen auf</translation>
+    </message>
+    <message>
+        <source>the first layer has %1 inputs, but the images of %2 have %3 pixels; use %4</source>
+        <translation>Die erste Schicht hat %1 Eingänge, die Bilder von %2 haben aber %3 Pixel; verwenden Sie %4</translation>
+    </message>
+    <message>
+        <source>the first layer has %1 inputs, but the samples of %2 have %3 values; use %4</source>
+        <translation>Die erste Schicht hat %1 Eingänge, die Samples von %2 haben aber %3 Werte; verwenden Sie %4</translation>
+    </message>
+    <message>
+        <source>the last layer has %1 outputs, but %2 has %3 target per sample; use %4</source>
+        <translation>Die letzte Schicht hat %1 Ausgänge, %2 hat aber %3 Zielwert pro Sample; verwenden Sie %4</translation>
+    </message>
+    <message>
+        <source>the last layer has %1 outputs, but %2 has %3 classes; use %4</source>
+        <translation>Die letzte Schicht hat %1 Ausgänge, %2 hat aber %3 Klassen; verwenden Sie %4</translation>
+    </message>
+    <message>
+        <source>replicas</source>
+        <translation>Replikate</translation>
+    </message>
+    <message>
+        <source>workers</source>
+        <translation>Worker</translation>
+    </message>
+    <message>
+        <source>%1 and %2 accumulated batches</source>
+        <translation>%1 und %2 akkumulierten Batches</translation>
+    </message>
+    <message>
+        <source>%1 after holding out the test samples</source>
+        <translation>%1 (ohne die Test-Samples)</translation>
+    </message>
+    <message>
+        <source>%1 %2 with batch size %3 need %4 samples per step, but %5 has %6; use a smaller batch or fewer %2</source>
+        <translation>%1 %2 mit Batchgröße %3 brauchen %4 Samples pro Schritt, %5 hat aber nur %6; wählen Sie einen kleineren Batch oder weniger %2</translation>
+    </message>
+    <message>
+        <source>must name one column</source>
+        <translation>muss genau eine Spalte nennen</translation>
+    </message>
+    <message>
+        <source>the table has no column %1; use a number from 1 to %2</source>
+        <translation>Die Tabelle hat keine Spalte %1; wählen Sie eine Nummer von 1 bis %2</translation>
+    </message>
+    <message>
+        <source>the table has no column %1; use a number from 1 to %2 or one of %3</source>
+        <translation>Die Tabelle hat keine Spalte %1; wählen Sie eine Nummer von 1 bis %2 oder einen dieser Namen: %3</translation>
+    </message>
+    <message>
+        <source>The file is not UTF-8 and was read as Windows-1252. If %1 looks wrong, set data.encoding.</source>
+        <translation>Die Datei ist kein UTF-8 und wurde als Windows-1252 gelesen. Wenn %1 falsch aussieht, setzen Sie die Textkodierung (data.encoding).</translation>
+    </message>
+    <message>
+        <source>Skipped text above the data, starting in line %1 (lines: %2). If this is wrong, set data.header_line.</source>
+        <translation>Text über den Daten ab Zeile %1 übersprungen (Zeilen: %2). Falls das falsch ist, data.header_line setzen.</translation>
+    </message>
+    <message>
+        <source>Line %1 was read as the header. If it is a sample, set data.header_line to 0.</source>
+        <translation>Zeile %1 wurde als Kopfzeile gelesen. Falls sie ein Sample ist, data.header_line auf 0 setzen.</translation>
+    </message>
+    <message>
+        <source>Skipped line %1: expected %3 fields, found %2.</source>
+        <translation>Zeile %1 übersprungen: %3 Felder erwartet, %2 gefunden.</translation>
+    </message>
+    <message>
+        <source>Skipped line %1, which repeats the header.</source>
+        <translation>Zeile %1 übersprungen, da sie die Kopfzeile wiederholt.</translation>
+    </message>
+    <message>
+        <source>Skipped line %1, which looks like a totals row.</source>
+        <translation>Zeile %1 übersprungen, da sie wie eine Summenzeile aussieht.</translation>
+    </message>
+    <message>
+        <source>In column %1, %2 was read as %3. If this is wrong, set data.decimal.</source>
+        <translation>In Spalte %1 wurde %2 als %3 gelesen. Falls das falsch ist, data.decimal setzen.</translation>
+    </message>
+    <message>
+        <source>Column %1 mixes decimal points and decimal commas; both were accepted.</source>
+        <translation>Spalte %1 mischt Dezimalpunkte und Dezimalkommas; beide wurden akzeptiert.</translation>
+    </message>
+    <message>
+        <source>In column %1, text such as %2 in line %3 counts as missing (cells: %4). To read the column as categories, set data.categorical.</source>
+        <translation>In Spalte %1 gilt Text wie %2 in Zeile %3 als fehlend (Zellen: %4). Um die Spalte als Kategorien zu lesen, data.categorical setzen.</translation>
+    </message>
+    <message>
+        <source>Column %1 mixes numbers with text such as %2 in line %3, so it was read as text.</source>
+        <translation>Spalte %1 mischt Zahlen mit Text wie %2 in Zeile %3 und wurde daher als Text gelesen.</translation>
+    </message>
+    <message>
+        <source>Column %1 mixes units, such as %2 and %3, so it was read as text. To use it as a number, convert it to one unit.</source>
+        <translation>Spalte %1 mischt Einheiten, etwa %2 und %3, und wurde daher als Text gelesen. Um sie als Zahl zu verwenden, in eine Einheit umrechnen.</translation>
+    </message>
+    <message>
+        <source>In column %1, %2 was read as %3. To keep both, add the column to data.categorical.</source>
+        <translation>In Spalte %1 wurde %2 als %3 gelesen. Um beide zu behalten, die Spalte in data.categorical eintragen.</translation>
+    </message>
+    <message>
+        <source>In column %1, %2 and %3 count as different values.</source>
+        <translation>In Spalte %1 gelten %2 und %3 als verschiedene Werte.</translation>
+    </message>
+    <message>
+        <source>Dropped column %1, which looks like a row number or ID. To use it, set data.keep.</source>
+        <translation>Spalte %1 weggelassen, da sie wie eine Zeilennummer oder ID aussieht. Um sie zu nutzen, data.keep setzen.</translation>
+    </message>
+    <message>
+        <source>Column %1 is an input, but may be a row number or ID. To leave it out, set data.drop.</source>
+        <translation>Spalte %1 ist eine Eingabe, könnte aber eine Zeilennummer oder ID sein. Zum Weglassen data.drop setzen.</translation>
+    </message>
+    <message>
+        <source>Dropped column %1, which has too many distinct text values, such as %2. Convert dates and values with units to plain numbers; to one-hot encode it, set data.keep.</source>
+        <translation>Spalte %1 weggelassen, da sie zu viele verschiedene Texte wie %2 enthält. Datumsangaben und Werte mit Einheit in reine Zahlen umwandeln; für One-Hot-Kodierung data.keep setzen.</translation>
+    </message>
+    <message>
+        <source>Column %1 was chosen as the label, but it could also be column %2. To choose, set data.label.</source>
+        <translation>Spalte %1 wurde als Label gewählt, aber Spalte %2 käme auch infrage. Zum Wählen data.label setzen.</translation>
+    </message>
+    <message>
+        <source>Column %1 has many different whole numbers and is used for regression, not as classes.</source>
+        <translation>Spalte %1 enthält viele verschiedene ganze Zahlen und wird für Regression genutzt, nicht als Klassen.</translation>
+    </message>
+    <message>
+        <source>Column %1 is read as %2 classes. If its numbers are quantities, use regression.</source>
+        <translation>Spalte %1 wird als %2 Klassen gelesen. Falls die Zahlen Messgrößen sind, Regression verwenden.</translation>
+    </message>
+    <message>
+        <source>Input column %1 matches the label one to one, which inflates the accuracy. To leave it out, set data.drop.</source>
+        <translation>Die Eingabespalte %1 entspricht dem Label eins zu eins, was die Genauigkeit überhöht. Zum Weglassen data.drop setzen.</translation>
+    </message>
+    <message>
+        <source>In label column %1, class %2 occurs only in line %3.</source>
+        <translation>In der Label-Spalte %1 kommt die Klasse %2 nur in Zeile %3 vor.</translation>
+    </message>
+    <message>
+        <source>Class %1 has %2 % of the rows, so always predicting it already gives that accuracy.</source>
+        <translation>Die Klasse %1 umfasst %2 % der Zeilen. Wer immer sie vorhersagt, erreicht also bereits diese Genauigkeit.</translation>
+    </message>
+    <message>
+        <source>Skipped rows without a label in column %1, starting in line %2 (rows: %3).</source>
+        <translation>Zeilen ohne Label in Spalte %1 übersprungen, zuerst Zeile %2 (Zeilen: %3).</translation>
+    </message>
+    <message>
+        <source>Filled missing values in column %1 with the training mean, starting in line %2 (cells: %3).</source>
+        <translation>Fehlende Werte in Spalte %1 mit dem Trainingsmittel gefüllt, zuerst in Zeile %2 (Zellen: %3).</translation>
+    </message>
+    <message>
+        <source>Similar warnings not shown: %1.</source>
+        <translation>Ähnliche Warnungen, nicht angezeigt: %1.</translation>
+    </message>
+    <message>
+        <source>The file is not text; its format is %1. Save or unpack it as CSV.</source>
+        <translation>Die Datei ist kein Text; ihr Format ist %1. Bitte als CSV speichern oder entpacken.</translation>
+    </message>
+    <message>
+        <source>Line %1 is not %2 text. Save the file as UTF-8, or set data.encoding, for example to Windows-1251 (Russian), CP932 (Japanese), GBK (Chinese) or UTF-16LE.</source>
+        <translation>Zeile %1 ist kein Text in %2. Speichern Sie die Datei als UTF-8 oder setzen Sie die Textkodierung (data.encoding), etwa auf Windows-1251 (Russisch), CP932 (Japanisch), GBK (Chinesisch) oder UTF-16LE.</translation>
+    </message>
+    <message>
+        <source>The file is not a delimited table; its format is %1. Save the table as CSV.</source>
+        <translation>Die Datei ist keine Tabelle mit Trennzeichen; ihr Format ist %1. Die Tabelle als CSV speichern.</translation>
+    </message>
+    <message>
+        <source>The file contains no data rows.</source>
+        <translation>Die Datei enthält keine Datenzeilen.</translation>
+    </message>
+    <message>
+        <source>Line %1 has one column, but an input and a label are needed. If the table has more columns, set data.separator.</source>
+        <translation>Zeile %1 hat eine Spalte, nötig sind aber eine Eingabe und ein Label. Hat die Tabelle mehr Spalten, data.separator setzen.</translation>
+    </message>
+    <message>
+        <source>Many lines have the wrong number of fields. Line %1: expected %3, found %2. Check the quotes and data.separator.</source>
+        <translation>Viele Zeilen haben die falsche Anzahl Felder. Zeile %1: %3 erwartet, %2 gefunden. Anführungszeichen und data.separator prüfen.</translation>
+    </message>
+    <message>
+        <source>The table has more than %1 columns or inputs.</source>
+        <translation>Die Tabelle hat mehr als %1 Spalten oder Eingaben.</translation>
+    </message>
+    <message>
+        <source>The table has more than %1 million values. Use fewer rows or columns.</source>
+        <translation>Die Tabelle hat mehr als %1 Millionen Werte. Weniger Zeilen oder Spalten verwenden.</translation>
+    </message>
+    <message>
+        <source>At least 5 rows with a label are needed, but the table has %1.</source>
+        <translation>Mindestens 5 Zeilen mit Label sind nötig, die Tabelle hat aber %1.</translation>
+    </message>
+    <message>
+        <source>No column is left as an input. Check data.drop.</source>
+        <translation>Es bleibt keine Spalte als Eingabe übrig. data.drop prüfen.</translation>
+    </message>
+    <message>
+        <source>No column is left as an input. Dropped for having too many distinct text values, such as %2: column %1. Convert text and dates to numbers, or set data.keep to one-hot encode them.</source>
+        <translation>Es bleibt keine Spalte als Eingabe übrig. Wegen zu vieler verschiedener Textwerte wie %2 weggelassen: Spalte %1. Texte und Datumsangaben in Zahlen umwandeln oder für eine One-Hot-Kodierung data.keep setzen.</translation>
+    </message>
+    <message>
+        <source>No column is left as an input. Dropped as a row number or ID: column %1. To use it, set data.keep.</source>
+        <translation>Es bleibt keine Spalte als Eingabe übrig. Als Zeilennummer oder ID weggelassen: Spalte %1. Um sie zu verwenden, data.keep setzen.</translation>
+    </message>
+    <message>
+        <source>No column is left as an input. Dropped for having only one value: column %1.</source>
+        <translation>Es bleibt keine Spalte als Eingabe übrig. Weggelassen, weil sie nur einen Wert hat: Spalte %1.</translation>
+    </message>
+    <message>
+        <source>No column is left as an input. Dropped for being empty: column %1.</source>
+        <translation>Es bleibt keine Spalte als Eingabe übrig. Weggelassen, weil sie leer ist: Spalte %1.</translation>
+    </message>
+    <message>
+        <source>The label, column %1, has only one value. Set data.label to another column, such as %2.</source>
+        <translation>Das Label, Spalte %1, hat nur einen Wert. data.label auf eine andere Spalte setzen, etwa %2.</translation>
+    </message>
+    <message>
+        <source>The label, column %1, has too many different values for classification. Set data.label to another column, or for regression set model.loss to mean_squared_error and end model.layers with 1.</source>
+        <translation>Das Label, Spalte %1, hat zu viele verschiedene Werte für eine Klassifikation. data.label auf eine andere Spalte setzen oder für Regression model.loss auf mean_squared_error setzen und model.layers mit 1 beenden.</translation>
+    </message>
+    <message>
+        <source>Column %1 contains text, but regression needs numeric targets.</source>
+        <translation>Spalte %1 enthält Text, Regression braucht aber numerische Zielwerte.</translation>
+    </message>
+    <message>
+        <source>Column %1 has more than %2 distinct text values.</source>
+        <translation>Spalte %1 hat mehr als %2 verschiedene Texte.</translation>
+    </message>
+    <message>
+        <source>model.layers fits only version 1 of the table reader, so that version is used: the label is the last column, all others are inputs, and every fifth row is a test sample. The current version needs %1 inputs and %2 outputs.</source>
+        <translation>model.layers passt nur zu Version 1 des Tabellenlesers, daher wird diese verwendet: Das Label ist die letzte Spalte, alle anderen sind Eingaben, und jede fünfte Zeile ist ein Test-Sample. Die aktuelle Version braucht %1 Eingaben und %2 Ausgaben.</translation>
+    </message>
+    <message>
+        <source>Only version 1 of the table reader (data.reader) accepts this file with these model.layers, so that version is used. The current version reports: %1</source>
+        <translation>Nur Version 1 des Tabellenlesers (data.reader) akzeptiert diese Datei mit diesen model.layers, daher wird diese verwendet. Die aktuelle Version meldet: %1</translation>
+    </message>
+    <message>
+        <source>This file and model.layers do not fit version %1 of the table reader (data.reader), so version %2 is used.</source>
+        <translation>Diese Datei und model.layers passen nicht zu Version %1 des Tabellenlesers (data.reader), daher wird Version %2 verwendet.</translation>
+    </message>
 </context>
 <context>
     <name>EpochTimeFigure</name>
@@ -6736,12 +6972,12 @@
         <translation>Die Vorhersage enthält Latenz, die diesen Verbindungen fehlt.</translation>
     </message>
     <message>
-        <source>an earlier release did not wait for a straggler&apos;s sends</source>
-        <translation>eine frühere Version nicht auf das Senden eines Nachzüglers wartete</translation>
-    </message>
-    <message>
         <source>this run is left out, because %1</source>
         <translation>dieser Lauf fehlt, weil %1</translation>
+    </message>
+    <message>
+        <source>these runs did not wait for a straggler&apos;s sends</source>
+        <translation>diese Läufe haben nicht auf das Senden eines Stragglers gewartet</translation>
     </message>
 </context>
 <context>
@@ -17904,6 +18140,10 @@ Kein einzelner Worker war Letzter.</translation>
     <message>
         <source>%n points more than %1</source>
         <translation>%n Punkte mehr als %1</translation>
+    </message>
+    <message>
+        <source>The current simulation does not reproduce the baseline&apos;s recorded time; run the pair again to get the cause of the difference.</source>
+        <translation>Die aktuelle Simulation reproduziert die aufgezeichnete Zeit der Vergleichsbasis nicht; starten Sie das Paar erneut, um die Ursache des Unterschieds zu erhalten.</translation>
     </message>
 </context>
 <context>
