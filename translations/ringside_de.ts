@@ -16,18 +16,6 @@
         <translation>Eine Zeitstudie braucht so viele Schritte, um den eingeschwungenen Zustand zu erreichen.</translation>
     </message>
     <message>
-        <source>An epoch counts rounds, so it processes fewer samples than a synchronous epoch if workers are late.</source>
-        <translation>Eine Epoche zählt Runden und verarbeitet daher weniger Samples als eine synchrone Epoche, wenn Worker sich verspäten.</translation>
-    </message>
-    <message>
-        <source>An epoch processes as many samples as in a synchronous run.</source>
-        <translation>Eine Epoche verarbeitet so viele Samples wie in einem synchronen Lauf.</translation>
-    </message>
-    <message>
-        <source>Each worker has its own steps, so a straggler finishes alone and sets the epoch time.</source>
-        <translation>Jeder Worker hat eigene Schritte, daher rechnet ein Straggler am Ende allein und bestimmt die Epochenzeit.</translation>
-    </message>
-    <message>
         <source>One layer holds most of the weights, so sharding saves little memory.</source>
         <translation>Eine Schicht enthält die meisten Gewichte, daher spart Sharding wenig Speicher.</translation>
     </message>
@@ -42,10 +30,6 @@
     <message>
         <source>Tensor parallelism splits pairs of layers, and needs several to show its communication.</source>
         <translation>Tensor-Parallelität teilt Schichtpaare auf und braucht mehrere, damit ihre Kommunikation sichtbar wird.</translation>
-    </message>
-    <message>
-        <source>The batch size changed but its compute time did not, so a sample costs less or more.</source>
-        <translation>Die Batchgröße hat sich geändert, ihre Rechenzeit nicht; ein Sample kostet daher weniger oder mehr.</translation>
     </message>
     <message>
         <source>The compute time is proportional to the batch size.</source>
@@ -66,10 +50,6 @@
     <message>
         <source>The stages have different numbers of layers, so the longest one sets the pace.</source>
         <translation>Die Stufen haben unterschiedlich viele Schichten, daher bestimmt die längste das Tempo.</translation>
-    </message>
-    <message>
-        <source>The workers share the samples, so that none is left to finish alone.</source>
-        <translation>Die Worker teilen sich die Samples, damit keiner am Ende allein rechnet.</translation>
     </message>
     <message>
         <source>These steps are too few for the steady state, so the epoch time is inexact.</source>
@@ -104,16 +84,8 @@
         <translation>Etwa doppelt so viele Mikro-Batches wie Stufen halten die Blase klein.</translation>
     </message>
     <message>
-        <source>A worker then does not miss a round only because it received the last result slightly later.</source>
-        <translation>Ein Worker verpasst dann keine Runde, nur weil er das letzte Ergebnis etwas später erhalten hat.</translation>
-    </message>
-    <message>
         <source>This keeps the global batch as far as possible.</source>
         <translation>So bleibt der globale Batch möglichst gleich.</translation>
-    </message>
-    <message>
-        <source>A tree needs several chunks, so that all its levels send at the same time.</source>
-        <translation>Ein Baum braucht mehrere Chunks, damit alle seine Ebenen gleichzeitig senden.</translation>
     </message>
     <message>
         <source>These workers do not hold whole replicas of the usual size, so the model is split differently.</source>
@@ -122,6 +94,10 @@
     <message>
         <source>Sharding does not divide the activations, which are too large for a GPU without recomputation.</source>
         <translation>Sharding teilt die Aktivierungen nicht auf, und ohne Neuberechnung sind sie zu groß für eine GPU.</translation>
+    </message>
+    <message>
+        <source>The learning rate must suit the optimizer.</source>
+        <translation>Die Lernrate muss zum Optimierer passen.</translation>
     </message>
 </context>
 <context>
@@ -165,10 +141,6 @@
     <message>
         <source>Adjusted: %1.</source>
         <translation>Angepasst: %1.</translation>
-    </message>
-    <message>
-        <source>as many samples per epoch as synchronous SGD</source>
-        <translation>so viele Samples pro Epoche wie synchrones SGD</translation>
     </message>
 </context>
 <context>
@@ -890,10 +862,6 @@
         <translation>Die Daten sind nach Klassen partitioniert, einer von acht Workern ist viermal langsamer, und verspätete Gradienten werden verworfen. Warten Runden nur auf sieben Worker, bleiben die Klassen des Stragglers ungelernt: 68 % Genauigkeit. Eine volle Runde nach vier verpassten ergibt 76 % in 18,5 s; ein Ring braucht 32 s (je fünf Seeds). Zum Vergleich „Max. verpasst“ auf 0 setzen. Diese Grenze ist eine Ringside-Erweiterung.</translation>
     </message>
     <message>
-        <source>Each half of the gradient is reduced and broadcast on its own tree: 6 hops for 8 workers, against 14 on a ring. So trees win for small gradients: a 27 kB allreduce takes 1.45 ms instead of 1.77 ms. Above 45 kB the ring is faster, as its messages are smaller. Inner nodes of one tree are leaves of the other, which balances the load.</source>
-        <translation>Jede Hälfte des Gradienten wird in einem eigenen Baum reduziert und verteilt: 6 Hops bei 8 Workern, im Ring 14. Bäume gewinnen daher bei kleinen Gradienten: Diese 27 kB brauchen 1,45 ms statt 1,77 ms. Ab 45 kB ist der Ring mit seinen kleineren Nachrichten schneller. Innere Knoten des einen Baums sind Blätter des anderen; das gleicht die Last aus.</translation>
-    </message>
-    <message>
         <source>Four workers train a small network on downscaled Fashion-MNIST. Slow links (100 Mbit/s) and 20 ms of compute per step let you watch the ring allreduce. Takes about 30 s.</source>
         <translation>Vier Worker trainieren ein kleines Netz auf verkleinertem Fashion-MNIST. Mit Links von 100 Mbit/s und 20 ms Rechenzeit pro Schritt lässt sich das Ring-Allreduce verfolgen. Dauer: etwa 30 s.</translation>
     </message>
@@ -1300,6 +1268,10 @@
     <message>
         <source>Used with spare machines or sparse models.</source>
         <translation>Für freie Rechner oder dünn besetzte Modelle.</translation>
+    </message>
+    <message>
+        <source>Each half of the gradient is reduced and broadcast on its own tree: 6 hops for 8 workers, against 14 on a ring. So trees win for small gradients: a 27 kB allreduce takes 0.92 ms instead of 1.77 ms. Above 250 kB the ring is faster, as its messages are smaller. Inner nodes of one tree are leaves of the other, which balances the load.</source>
+        <translation>Jede Hälfte des Gradienten wird in einem eigenen Baum reduziert und verteilt: 6 Hops bei 8 Workern, im Ring 14. Bäume gewinnen daher bei kleinen Gradienten: Diese 27 kB brauchen 0,92 ms statt 1,77 ms. Ab 250 kB ist der Ring mit seinen kleineren Nachrichten schneller. Innere Knoten des einen Baums sind Blätter des anderen; das gleicht die Last aus.</translation>
     </message>
 </context>
 <context>
@@ -6831,16 +6803,116 @@
         <translation>Spalte %1 hat mehr als %2 verschiedene Texte.</translation>
     </message>
     <message>
-        <source>model.layers fits only version 1 of the table reader, so that version is used: the label is the last column, all others are inputs, and every fifth row is a test sample. The current version needs %1 inputs and %2 outputs.</source>
-        <translation>model.layers passt nur zu Version 1 des Tabellenlesers, daher wird diese verwendet: Das Label ist die letzte Spalte, alle anderen sind Eingaben, und jede fünfte Zeile ist ein Test-Sample. Die aktuelle Version braucht %1 Eingaben und %2 Ausgaben.</translation>
+        <source>%1 workers with a batch size of %2 need more samples per step than the %3 samples of the training set; use a smaller batch</source>
+        <translation>%1 Worker mit der Batchgröße %2 brauchen mehr Samples pro Schritt, als die Trainingsdaten mit ihren %3 Samples enthalten; wählen Sie einen kleineren Batch</translation>
     </message>
     <message>
-        <source>Only version 1 of the table reader (data.reader) accepts this file with these model.layers, so that version is used. The current version reports: %1</source>
-        <translation>Nur Version 1 des Tabellenlesers (data.reader) akzeptiert diese Datei mit diesen model.layers, daher wird diese verwendet. Die aktuelle Version meldet: %1</translation>
+        <source>%1 has %2 dimensions, but a label file must have 1</source>
+        <translation>%1 hat %2 Dimensionen, eine Label-Datei muss aber 1 haben</translation>
     </message>
     <message>
-        <source>This file and model.layers do not fit version %1 of the table reader (data.reader), so version %2 is used.</source>
-        <translation>Diese Datei und model.layers passen nicht zu Version %1 des Tabellenlesers (data.reader), daher wird Version %2 verwendet.</translation>
+        <source>%1: sample %2 has label %3, but the classes are 0 to %4</source>
+        <translation>%1: Sample %2 hat das Label %3, die Klassen reichen aber von 0 bis %4</translation>
+    </message>
+    <message>
+        <source>%1 has 1 dimension, but an image file must have 2 or 3</source>
+        <translation>%1 hat 1 Dimension, eine Bilddatei muss aber 2 oder 3 haben</translation>
+    </message>
+    <message>
+        <source>%1 has %2 images, but %3 has %4 labels</source>
+        <translation>%1 hat %2 Bilder, aber %3 hat %4 Labels</translation>
+    </message>
+    <message>
+        <source>%1 unpacks to more than %2 bytes</source>
+        <translation>%1 ist entpackt größer als %2 Bytes</translation>
+    </message>
+    <message>
+        <source>%1 ends at byte %2, inside its IDX header</source>
+        <translation>%1 endet bei Byte %2, mitten im IDX-Header</translation>
+    </message>
+    <message>
+        <source>%1 is not an IDX file: bytes 0 and 1 must be 0</source>
+        <translation>%1 ist keine IDX-Datei: Die Bytes 0 und 1 müssen 0 sein</translation>
+    </message>
+    <message>
+        <source>%1 holds values of type %2 (byte 2); only unsigned bytes (type 8) are supported</source>
+        <translation>%1 enthält Werte vom Typ %2 (Byte 2); nur vorzeichenlose Bytes (Typ 8) werden unterstützt</translation>
+    </message>
+    <message>
+        <source>%1 has %2 dimensions (byte 3); only 1 to 3 are supported</source>
+        <translation>%1 hat %2 Dimensionen (Byte 3); nur 1 bis 3 werden unterstützt</translation>
+    </message>
+    <message>
+        <source>%1 declares no values in its header (bytes 4 to %2)</source>
+        <translation>%1 gibt im Header keine Werte an (Bytes 4 bis %2)</translation>
+    </message>
+    <message>
+        <source>%1 declares more than 2^30 values in its header (bytes 4 to %2)</source>
+        <translation>%1 gibt im Header mehr als 2^30 Werte an (Bytes 4 bis %2)</translation>
+    </message>
+    <message>
+        <source>cannot read %1: its path is not valid UTF-8. Rename the file or its folder</source>
+        <translation>%1 lässt sich nicht lesen: Der Pfad ist kein gültiges UTF-8. Benennen Sie die Datei oder ihren Ordner um</translation>
+    </message>
+    <message>
+        <source>cannot read %1: it is not a regular file</source>
+        <translation>%1 lässt sich nicht lesen: Es ist keine gewöhnliche Datei</translation>
+    </message>
+    <message>
+        <source>cannot read %1: there is no such file</source>
+        <translation>%1 lässt sich nicht lesen: Die Datei existiert nicht</translation>
+    </message>
+    <message>
+        <source>cannot read %1: it cannot be opened</source>
+        <translation>%1 lässt sich nicht lesen: Die Datei lässt sich nicht öffnen</translation>
+    </message>
+    <message>
+        <source>cannot read %1: it is larger than 1 GiB</source>
+        <translation>%1 lässt sich nicht lesen: Die Datei ist größer als 1 GiB</translation>
+    </message>
+    <message>
+        <source>cannot read %1: it ended after %2 bytes</source>
+        <translation>%1 lässt sich nicht lesen: Die Datei endete nach %2 Bytes</translation>
+    </message>
+    <message>
+        <source>%1 is %2 bytes long, but according to its header the length should be %3</source>
+        <translation>%1 ist %2 Bytes lang, laut Header müssten es aber %3 sein</translation>
+    </message>
+    <message>
+        <source>The input scaling is not stored in the run file, and cannot be recovered from %1. Repeat the run.</source>
+        <translation>Die Skalierung der Eingaben steht nicht in der Laufdatei und lässt sich aus %1 nicht wiederherstellen. Wiederholen Sie den Lauf.</translation>
+    </message>
+    <message>
+        <source>Cannot export the test data: %1 no longer gives the samples that the run used. Repeat the run.</source>
+        <translation>Die Testdaten lassen sich nicht exportieren: %1 liefert nicht mehr die Samples dieses Laufs. Wiederholen Sie den Lauf.</translation>
+    </message>
+    <message>
+        <source>Cannot recompute the weights: the table is no longer read with the same inputs and classes. Repeat the run.</source>
+        <translation>Die Gewichte lassen sich nicht neu berechnen: Die Tabelle wird nicht mehr mit denselben Eingaben und Klassen gelesen. Wiederholen Sie den Lauf.</translation>
+    </message>
+    <message>
+        <source>must be a list of strings</source>
+        <translation>muss eine Liste von Zeichenketten sein</translation>
+    </message>
+    <message>
+        <source>%1 is truncated: its gzip data is incomplete</source>
+        <translation>%1 ist abgeschnitten: Die gzip-Daten sind unvollständig</translation>
+    </message>
+    <message>
+        <source>%1 is damaged: its gzip data cannot be unpacked</source>
+        <translation>%1 ist beschädigt: Die gzip-Daten lassen sich nicht entpacken</translation>
+    </message>
+    <message>
+        <source>cannot find %1 or %1.gz in the folder %2</source>
+        <translation>im Ordner %2 gibt es weder %1 noch %1.gz</translation>
+    </message>
+    <message>
+        <source>%1 holds several data sets (%2, %3); append the start of one set&apos;s file names to data.path</source>
+        <translation>%1 enthält mehrere Datensätze (%2, %3); hängen Sie den Anfang der Dateinamen eines Datensatzes an data.path an</translation>
+    </message>
+    <message>
+        <source>cannot find %1; install the Debian package dataset-fashion-mnist, or use data.source fashion-mini</source>
+        <translation>%1 fehlt; installieren Sie das Debian-Paket dataset-fashion-mnist oder wählen Sie als data.source fashion-mini</translation>
     </message>
 </context>
 <context>
@@ -11367,10 +11439,6 @@
         <translation>Ohne %1 lassen sich keine Kosten angeben.</translation>
     </message>
     <message>
-        <source>No cost can be given, because this old run file does not record the new setting.</source>
-        <translation>Es lassen sich keine Kosten angeben, weil diese alte Laufdatei die neue Einstellung nicht enthält.</translation>
-    </message>
-    <message>
         <source>Server updates cost %1 of %2.</source>
         <translation>Die Updates am Server kosten %1 von %2.</translation>
     </message>
@@ -11609,6 +11677,14 @@
     <message>
         <source>Unequal compute times help here: late workers compute during the allreduce.</source>
         <translation>Ungleiche Rechenzeiten helfen hier: Verspätete Worker rechnen während des Allreduce.</translation>
+    </message>
+    <message>
+        <source>No cost can be given, because this run file does not record the new setting.</source>
+        <translation>Die Kosten lassen sich nicht angeben, weil diese Laufdatei die neue Einstellung nicht enthält.</translation>
+    </message>
+    <message>
+        <source>The current simulation does not reproduce this run; run it again to get the causes.</source>
+        <translation>Die aktuelle Simulation ergibt einen anderen Lauf; wiederholen Sie ihn, um die Ursachen zu sehen.</translation>
     </message>
 </context>
 <context>
@@ -12128,10 +12204,6 @@
     <message>
         <source>Chunk</source>
         <translation>Chunk</translation>
-    </message>
-    <message>
-        <source>Chunk size of the tree allreduce. Small chunks pipeline better; large chunks need fewer messages.</source>
-        <translation>Chunk-Größe des Baum-Allreduce. Kleine Chunks verbessern das Pipelining, große brauchen weniger Nachrichten.</translation>
     </message>
     <message>
         <source>Coefficient of variation of the compute time: standard deviation divided by the mean.</source>
@@ -12746,10 +12818,6 @@
         <translation>Seed der Aufteilung</translation>
     </message>
     <message>
-        <source>Table reader version</source>
-        <translation>Version des Tabellenlesers</translation>
-    </message>
-    <message>
         <source>Test fraction</source>
         <translation>Testanteil</translation>
     </message>
@@ -13022,14 +13090,6 @@
         <translation>Pipeline-Schedule</translation>
     </message>
     <message>
-        <source>SGD, Adam or AdamW, as PyTorch defines them. Adam usually needs a learning rate near 0.001.</source>
-        <translation>SGD, Adam oder AdamW, wie PyTorch sie definiert. Adam braucht meist eine Lernrate um 0,001.</translation>
-    </message>
-    <message>
-        <source>Step size of the optimizer, applied to the mean gradient.</source>
-        <translation>Schrittweite des Optimierers, angewendet auf den mittleren Gradienten.</translation>
-    </message>
-    <message>
         <source>Tensor ranks</source>
         <translation>Tensor-Ränge</translation>
     </message>
@@ -13048,10 +13108,6 @@
     <message>
         <source>ZeRO stage</source>
         <translation>ZeRO-Stufe</translation>
-    </message>
-    <message>
-        <source>Applies only when data.source is csv and data.reader is not 1.</source>
-        <translation>Gilt nur, wenn data.source csv und data.reader nicht 1 ist.</translation>
     </message>
     <message>
         <source>Bytes per second that one worker reads from or writes to its memory.</source>
@@ -13302,10 +13358,6 @@
         <translation>Simulierte Zeit, um die Worker über den Beginn einer Eager-SGD-Runde zu benachrichtigen. Ihre Gradienten werden nach dieser Verzögerung eingesammelt. Nur in der Simulation.</translation>
     </message>
     <message>
-        <source>Workers receive a round&apos;s result at slightly different times. With this setting, a worker that started later may finish its gradient before it joins the next round. The window&apos;s length follows from the links.</source>
-        <translation>Die Worker erhalten das Ergebnis einer Runde zu leicht verschiedenen Zeiten. Mit dieser Einstellung darf ein Worker, der später begonnen hat, seinen Gradienten vor der nächsten Runde fertigstellen. Die Länge des Fensters ergibt sich aus den Verbindungen.</translation>
-    </message>
-    <message>
         <source>mixed (32-bit gradients)</source>
         <translation>gemischt (32-Bit-Gradienten)</translation>
     </message>
@@ -13418,16 +13470,8 @@
         <translation>Gilt nur bei mehreren Tensor-Rängen.</translation>
     </message>
     <message>
-        <source>Earlier releases treated this scenario in the same way.</source>
-        <translation>Frühere Versionen haben dieses Szenario genauso behandelt.</translation>
-    </message>
-    <message>
         <source>Gossip graph</source>
         <translation>Gossip-Graph</translation>
-    </message>
-    <message>
-        <source>Keeps the results of stored runs and sweeps: local SGD also averages at the end of each epoch, receivers ignore the send order, and a transformer&apos;s ZeRO stages 2 and 3 always overlap.</source>
-        <translation>Erhält die Ergebnisse gespeicherter Läufe und Sweeps: Local SGD mittelt auch am Ende jeder Epoche, Empfänger ignorieren die Sendereihenfolge, und die ZeRO-Stufen 2 und 3 eines Transformers überlappen immer.</translation>
     </message>
     <message>
         <source>Number of local steps that a worker takes before it contributes. Above 1, it contributes its change of weights instead of a gradient, as in federated averaging.</source>
@@ -13436,10 +13480,6 @@
     <message>
         <source>Only one worker of a rack sends over its uplink.</source>
         <translation>Nur ein Worker eines Racks sendet über dessen Uplink.</translation>
-    </message>
-    <message>
-        <source>Rules of earlier releases</source>
-        <translation>Regeln früherer Versionen</translation>
     </message>
     <message>
         <source>The measured allreduce times replace it.</source>
@@ -13452,10 +13492,6 @@
     <message>
         <source>Local steps per round</source>
         <translation>Lokale Schritte pro Runde</translation>
-    </message>
-    <message>
-        <source>New scenarios for a table use version 4. Version 3 may take a pandas index or the words of a single column as inputs. Version 2 also reads numbers with units as text, does not read ARFF, and takes the first column as the label less often. Version 1 has numeric inputs, the label last, and every fifth row for testing.</source>
-        <translation>Neue Szenarien für eine Tabelle verwenden Version 4. Version 3 nimmt mitunter einen pandas-Index oder die Wörter einer einzelnen Spalte als Eingaben. Version 2 liest zudem Zahlen mit Einheiten als Text, liest kein ARFF und wählt seltener die erste Spalte als Label. Version 1 hat numerische Eingaben, das Label zuletzt und jede fünfte Zeile zum Testen.</translation>
     </message>
     <message>
         <source>keep the newest</source>
@@ -13488,10 +13524,6 @@
     <message>
         <source>How many steps a worker may be ahead of the slowest one. With bound s, step c starts from weights that hold the steps of all workers up to c - s - 1.</source>
         <translation>Wie viele Schritte ein Worker dem langsamsten voraus sein darf. Bei Schranke s beginnt Schritt c mit Gewichten, die die Schritte aller Worker bis c - s - 1 enthalten.</translation>
-    </message>
-    <message>
-        <source>Use the learning rate as given, or multiply it by the number of replicas (linear scaling). An asynchronous server applies each gradient alone, and there linear divides the rate by the workers.</source>
-        <translation>Die Lernrate unverändert verwenden oder mit der Zahl der Replikate multiplizieren (lineare Skalierung). Ein asynchroner Server wendet jeden Gradienten einzeln an; dort teilt linear die Lernrate durch die Zahl der Worker.</translation>
     </message>
     <message>
         <source>Action</source>
@@ -13590,20 +13622,32 @@
         <translation>Latenz zwischen Knoten</translation>
     </message>
     <message>
-        <source>Keeps the results of stored runs and sweeps: with overlap, a worker of a ring or of peer to peer begins its next step before its messages have left.</source>
-        <translation>Erhält die Ergebnisse gespeicherter Läufe und Sweeps: Mit Überlappung beginnt ein Worker eines Rings oder von Peer-to-Peer seinen nächsten Schritt, bevor seine Nachrichten gesendet sind.</translation>
-    </message>
-    <message>
-        <source>Steps do not wait for their sends</source>
-        <translation>Schritte warten nicht auf ihr Senden</translation>
-    </message>
-    <message>
         <source>%1 and %n more setting</source>
         <translation>%1 und %n weitere Einstellung</translation>
     </message>
     <message>
         <source>%1 and %n more settings</source>
         <translation>%1 und %n weitere Einstellungen</translation>
+    </message>
+    <message>
+        <source>Chunk size of the tree allreduce. Small chunks pipeline better; large chunks need fewer messages. If not set, a gradient has 16 chunks of 1 to 32 KiB, or up to 128 larger ones.</source>
+        <translation>Chunk-Größe des Baum-Allreduce. Kleine Chunks füllen die Pipeline besser, große brauchen weniger Nachrichten. Ohne Angabe hat ein Gradient 16 Chunks von 1 bis 32 KiB oder bis zu 128 größere.</translation>
+    </message>
+    <message>
+        <source>SGD, Adam or AdamW, as PyTorch defines them.</source>
+        <translation>SGD, Adam oder AdamW, wie PyTorch sie definiert.</translation>
+    </message>
+    <message>
+        <source>Step size of the optimizer, applied to the mean gradient. If omitted, it suits the optimizer: 0.03 with momentum 0.9, and 0.001 with Adam.</source>
+        <translation>Schrittweite des Optimierers, angewendet auf den mittleren Gradienten. Ohne Angabe passt sie zum Optimierer: 0,03 bei Momentum 0,9 und 0,001 bei Adam.</translation>
+    </message>
+    <message>
+        <source>With auto, a gradient has the same weight under every architecture. Linear multiplies the rate by the number of replicas. An asynchronous server applies each gradient alone, so there auto and linear divide the rate by the workers, and none does not.</source>
+        <translation>Mit auto hat ein Gradient in jeder Architektur dasselbe Gewicht. Linear multipliziert die Lernrate mit der Zahl der Replikate. Ein asynchroner Server wendet jeden Gradienten einzeln an; dort teilen auto und linear die Lernrate durch die Zahl der Worker, none dagegen nicht.</translation>
+    </message>
+    <message>
+        <source>Workers receive a round&apos;s result at slightly different times. With this setting, a worker that started later may finish its gradient before it joins the next round. The window&apos;s length follows from the links. If not set, it is on unless all compute times are random or measured.</source>
+        <translation>Die Worker erhalten das Ergebnis einer Runde zu leicht verschiedenen Zeiten. Mit dieser Einstellung darf ein Worker, der später begonnen hat, seinen Gradienten fertig berechnen, bevor er der nächsten Runde beitritt. Die Länge des Fensters folgt aus den Verbindungen. Ohne Angabe ist es eingeschaltet, außer wenn alle Rechenzeiten zufällig oder gemessen sind.</translation>
     </message>
 </context>
 <context>
@@ -13924,18 +13968,6 @@
     <message>
         <source>global batch changed</source>
         <translation>globaler Batch geändert</translation>
-    </message>
-    <message>
-        <source>compute time not scaled</source>
-        <translation>Rechenzeit nicht skaliert</translation>
-    </message>
-    <message>
-        <source>epochs count rounds</source>
-        <translation>Epochen zählen Runden</translation>
-    </message>
-    <message>
-        <source>steps per worker</source>
-        <translation>Schritte pro Worker</translation>
     </message>
     <message>
         <source>too few steps</source>
@@ -17292,10 +17324,6 @@
         <translation>Viele Zeilen haben die falsche Anzahl Felder. Zeile %1: %3 erwartet, %2 gefunden. Anführungszeichen und data.separator prüfen.</translation>
     </message>
     <message>
-        <source>Only version 1 of the table reader (data.reader) accepts this file with these model.layers, so that version is used. The current version reports: %1</source>
-        <translation>Nur Version 1 des Tabellenlesers (data.reader) akzeptiert diese Datei mit diesen model.layers, daher wird diese verwendet. Die aktuelle Version meldet: %1</translation>
-    </message>
-    <message>
         <source>Similar warnings not shown: %1.</source>
         <translation>Ähnliche Warnungen, nicht angezeigt: %1.</translation>
     </message>
@@ -17344,10 +17372,6 @@
         <translation>Die Tabelle hat mehr als %1 Millionen Werte. Weniger Zeilen oder Spalten verwenden.</translation>
     </message>
     <message>
-        <source>model.layers fits only version 1 of the table reader, so that version is used: the label is the last column, all others are inputs, and every fifth row is a test sample. The current version needs %1 inputs and %2 outputs.</source>
-        <translation>model.layers passt nur zu Version 1 des Tabellenlesers, daher wird diese verwendet: Das Label ist die letzte Spalte, alle anderen sind Eingaben, und jede fünfte Zeile ist ein Test-Sample. Die aktuelle Version braucht %1 Eingaben und %2 Ausgaben.</translation>
-    </message>
-    <message>
         <source>Class %1 has %2 % of the rows, so always predicting it already gives that accuracy.</source>
         <translation>Die Klasse %1 umfasst %2 % der Zeilen. Wer immer sie vorhersagt, erreicht also bereits diese Genauigkeit.</translation>
     </message>
@@ -17380,12 +17404,16 @@
         <translation>Die Datei ist keine Tabelle mit Trennzeichen; ihr Format ist %1. Die Tabelle als CSV speichern.</translation>
     </message>
     <message>
-        <source>This file and model.layers do not fit version %1 of the table reader (data.reader), so version %2 is used.</source>
-        <translation>Diese Datei und model.layers passen nicht zu Version %1 des Tabellenlesers (data.reader), daher wird Version %2 verwendet.</translation>
-    </message>
-    <message>
         <source>Line %1 has one column, but an input and a label are needed. If the table has more columns, set data.separator.</source>
         <translation>Zeile %1 hat eine Spalte, nötig sind aber eine Eingabe und ein Label. Hat die Tabelle mehr Spalten, data.separator setzen.</translation>
+    </message>
+    <message>
+        <source>Line %1 is not %2 text. Save the file as UTF-8, or set data.encoding, for example to Windows-1251 (Russian), CP932 (Japanese), GBK (Chinese) or UTF-16LE.</source>
+        <translation>Zeile %1 ist kein Text in %2. Speichern Sie die Datei als UTF-8 oder setzen Sie die Textkodierung (data.encoding), etwa auf Windows-1251 (Russisch), CP932 (Japanisch), GBK (Chinesisch) oder UTF-16LE.</translation>
+    </message>
+    <message>
+        <source>The file is not UTF-8 and was read as Windows-1252. If %1 looks wrong, set data.encoding.</source>
+        <translation>Die Datei ist kein UTF-8 und wurde als Windows-1252 gelesen. Wenn %1 falsch aussieht, setzen Sie die Textkodierung (data.encoding).</translation>
     </message>
 </context>
 <context>
@@ -17401,10 +17429,6 @@
     <message>
         <source>Regression with one output.</source>
         <translation>Regression mit einer Ausgabe.</translation>
-    </message>
-    <message>
-        <source>This scenario uses version 1 of the table reader. Any change here switches to the current version.</source>
-        <translation>Dieses Szenario nutzt Version 1 des Tabellenlesers. Jede Änderung hier wechselt zur aktuellen Version.</translation>
     </message>
     <message>
         <source>Classes (%L1): %2</source>
@@ -20076,6 +20100,10 @@ Quadrat: verworfen. Unterstrichen: Ergebnis verworfen. Getönte Spalte: volle Ru
     <message>
         <source>Tables (*.csv *.tsv *.tab *.txt *.data *.dat *.arff *.gz)</source>
         <translation>Tabellen (*.csv *.tsv *.tab *.txt *.data *.dat *.arff *.gz)</translation>
+    </message>
+    <message>
+        <source>The first and last layer were adjusted to the inputs and classes of the table.</source>
+        <translation>Die erste und die letzte Schicht wurden an die Eingaben und Klassen der Tabelle angepasst.</translation>
     </message>
 </context>
 <context>

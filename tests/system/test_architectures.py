@@ -91,9 +91,8 @@ class Answer(Case):
     def test_a_sweep_adapts_like_the_option_or_warns(self):
         setup = f"first-run --set workers=8 --set epochs=2 --set stragglers={SLOW_WORKER}"
         sweep = f"sweep {setup} --simulate --vary architecture.kind=ring,hierarchical,sharded,eager-solo"
-        self.assertRegex(self.cli(f"{sweep} --out plain").stderr, "hierarchical.*--adapt.*cluster.racks")
-        warnings = self.cli(f"{sweep} --adapt --out s").stderr
-        self.assertNotIn("--adapt", warnings)
+        self.assertRegex(self.cli(f"{sweep} --no-adapt --out plain").stderr, "hierarchical.*cluster.racks")
+        warnings = self.cli(f"{sweep} --out s").stderr
         self.assertRegex(warnings, "hierarchical.*not comparable")
         self.cli("sweep --resume --out s")
         for row in self.rows("s/sweep.csv"):

@@ -11,7 +11,7 @@ from xml.etree import ElementTree
 
 from test_architectures import Case
 
-SCALING = ("sweep first-run --simulate --set steps=2 --vary architecture.kind=ps,ring --adapt "
+SCALING = ("sweep first-run --simulate --set steps=2 --vary architecture.kind=ps,ring "
            "--vary workers=2,4,8,16 --out s")
 
 
@@ -176,7 +176,7 @@ class Styles(FigureCase):
 
 class Sweeps(FigureCase):
     def test_the_names_of_categories_follow_those_of_the_series(self) -> None:
-        self.cli("sweep first-run --simulate --set steps=2 --vary architecture.kind=ps,ring --adapt "
+        self.cli("sweep first-run --simulate --set steps=2 --vary architecture.kind=ps,ring "
                  "--vary overlap=none,within_step --out s")
         caption = self.cli("export s --against overlap --names PS,,off,on --to a.svg").stdout
         self.assertLessEqual({"PS", "Ring allreduce", "off", "on"}, set(self.texts("a.svg")))

@@ -113,7 +113,7 @@ class Charts(Case):
 
     def test_a_batch_is_per_worker_only_if_it_is_so_on_every_curve(self):
         for kinds, batch in ("ring,pipeline", "batch size 64"), ("ring,ps", "batch size 64 per worker"):
-            self.cli(f"sweep first-run --simulate --set steps=2 --adapt --vary architecture.kind={kinds} "
+            self.cli(f"sweep first-run --simulate --set steps=2 --vary architecture.kind={kinds} "
                      f"--vary batch=32,64 --vary workers=2,4 --out {kinds}")
             names = self.curves(f"{kinds} --what chart:study --against workers")
             self.assertEqual(sum(name.endswith(batch) for name in names), 2, list(names))
@@ -151,7 +151,7 @@ class Charts(Case):
             self.assertNear(percent, 100 * 3 / (microbatches + 3), 0.01)  # four stages
 
     def test_a_network_that_changes_along_a_curve_is_named(self):
-        self.cli("sweep resnet-50 --simulate --set steps=2 --vary architecture.kind=ps,ring --adapt "
+        self.cli("sweep resnet-50 --simulate --set steps=2 --vary architecture.kind=ps,ring "
                  "--vary workers=8,16 --out s")
         self.export("s --what chart:study --result throughput")
         self.assertRegex(" ".join(self.done.stdout.split()), "server has links of 960 Gbit/s with 8 workers, but")

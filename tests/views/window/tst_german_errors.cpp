@@ -18,6 +18,7 @@
 #include <QFileDialog>
 #include <QLabel>
 #include <QLineEdit>
+#include <QMenu>
 #include <QPushButton>
 #include <QRegularExpression>
 #include <QTemporaryDir>
@@ -230,7 +231,7 @@ private slots:
 
     void damagedSweep() {
         QVERIFY(QDir(m_folder.path()).mkdir("sweep"));
-        write("sweep/sweep.json", R"({"ringside_sweep": 1, "vary": {"cluster.wor)");
+        write("sweep/sweep.json", R"({"ringside_sweep": 1, "vary": {"cluster.workers": [2, )");
         m_window->tabs().select(Tab::Compare);
         m_window->part<CompareTab>().page().openSweep(m_folder.filePath("sweep"));
         expect("kein gültiges JSON");

@@ -94,7 +94,7 @@ private slots:
     void everyPatternIsTranslated() {
         const WindowTexts german("de");
         const QRegularExpression call(
-            R"re(\b(?:phrase|translatable)\(\s*((?:"(?:[^"\\]|\\.)*"\s*)+))re");
+            R"(\b(?:phrase|translatable)\(\s*((?:\x22(?:[^\x22\\]|\\.)*\x22\s*)+))");
         QStringList missing;
         int count = 0;
         for (const char* folder : {"engine", "views"})
@@ -104,7 +104,7 @@ private slots:
                 for (const auto& match :
                     call.globalMatch(read(QDir(sourcePath("")).relativeFilePath(files.next())))) {
                     const QString literal
-                        = match.captured(1).remove(QRegularExpression(R"("\s*\n\s*")"));
+                        = match.captured(1).remove(QRegularExpression(R"(\x22\s*\n\s*\x22)"));
                     const auto pattern = parsedJson(literal.toStdString()).get<std::string>();
                     if (german.texts.translate("Engine", pattern.c_str()).isEmpty())
                         missing << literal;
@@ -118,7 +118,7 @@ private slots:
     void engineTextsHaveNoPluralsInParentheses() {
         for (const char* module : {"engine/answer/", "engine/setup/", "engine/words/"})
             for (const QString& name : QDir(sourcePath(module)).entryList({"*.cpp"}))
-                QVERIFY2(!read(module + name).contains(QRegularExpression(R"(%n [^"]*\(e?s\))")),
+                QVERIFY2(!read(module + name).contains(QRegularExpression(R"(%n [^\x22]*\(e?s\))")),
                     qPrintable(name));
     }
 
