@@ -15,7 +15,6 @@
 #include "engine/scenario/validation/unused_settings.h"
 #include "engine/scenario/workload.h"
 #include "engine/sweep/sweep_plan.h"
-#include "engine/table/table_note.h"
 
 #include <nlohmann/json.hpp>
 
@@ -86,11 +85,6 @@ int main(int, char** arguments) {
     for (int capability = 0; capability < capabilityCount; ++capability)
         workloadTexts.insert(lackPattern(Capability(capability)));
     write("Workload", workloadTexts);
-    Texts tableNotes;
-    for (int issue = 0; issue < int(TableIssue::Count); ++issue)
-        tableNotes.insert(messagePattern(TableIssue(issue)));
-    write("TableNote", tableNotes);
-    
     write("RunVerdict", Texts(verdictPatterns().begin(), verdictPatterns().end()));
     const auto terms = nlohmann::json::parse(
         std::ifstream(std::filesystem::path(arguments[1]) / "resources/glossary.json"));

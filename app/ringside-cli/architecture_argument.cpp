@@ -32,6 +32,22 @@ void printAdaptation(const Scenario& before, const Adaptation& adaptation) {
         say(std::string("note: ") + reasonText(note));
 }
 
+/// Names --architecture in the refusal if that would make the scenario valid.
+Scenario checkedLiteral(const Scenario& scenario, const std::vector<std::string>& assignments) {
+    try {
+        return checkedScenario(scenario);
+    } catch (const ScenarioError& error) {
+        const ArchitectureKind kind = scenario.architecture.kind;
+        if (!supports(scenario, Capability::Reconfiguration)
+            || !adapt(scenario, kind, {.required = assignedPaths(assignments)}).errors.empty())
+            throw;
+        std::vector<Fault> errors = error.faults();
+        errors.back().sentence = sentence(errors.back().sentence.english())
+            + " To adapt the scenario, use --architecture " + std::string(wordOf(kind));
+        throw ScenarioError(std::move(errors));
+    }
+}
+
 /// Refuses --set architecture.kind where only --architecture gives the architecture what it needs.
 void requireFit(const ScenarioRequest& start, TypedEdit edit, const Scenario& before,
     ArchitectureKind wanted, const Adaptation& result) {
@@ -54,7 +70,8 @@ std::string misfittingField(const ScenarioRequest& start, TypedEdit edit, const 
     const ArchitectureKind kind = adapted.architecture.kind;
     if (!haveSameRacks(before, adapted))
         return before.cluster.gpusPerNode ? "cluster.gpus_per_node" : "cluster.racks";
-    if (kind == start.architecture() || !splitsModel(kind) || adapted.model.transformer)
+    if (kind == start.architecture() || !splitsModel(kind)
+        || supports(adapted, Capability::GpuCosts))
         return {};
     edit.kept.erase("model.layers");
     const Scenario chosen = withTypedEdit(start, edit).adapted().scenario;
@@ -115,7 +132,7 @@ EditedScenario ArchitectureArgument::appliedTo(const ScenarioRequest& start,
     if (!chosen
         && (m_isLiteral || !supports(given, Capability::Reconfiguration)
             || !validate(given).empty())) {
-        literal = checkedScenario(literal);
+        literal = checkedLiteral(literal, assignments);
         return {literal, ScenarioRequest::exactly(literal), literal};
     }
     literal.architecture.kind = chosen.value_or(literal.architecture.kind);

@@ -3,7 +3,6 @@
 
 #include "app/ringside-cli/messages.h"
 #include "app/ringside-cli/sweep_cells.h"
-#include "engine/base/file_text.h"
 #include "engine/prediction/epoch_estimate.h"
 #include "engine/scenario/quantity_text.h"
 #include "engine/shaping/link_check.h"
@@ -13,13 +12,10 @@
 
 #include <algorithm>
 #include <cmath>
-#include <filesystem>
 
 namespace ringside {
 
 namespace {
-
-constexpr std::size_t maxTableBytes = 1 << 28;
 
 /// A predicted time of a whole epoch, and how much longer the measured one is.
 std::vector<std::string> predictionCells(const SweepMean& mean, const std::string& column) {
@@ -80,10 +76,8 @@ std::string shapedKey(const SweepPlan& plan, const std::vector<SweepMean>& means
 void announceShapedSweep(const SweepPlan& plan, const std::vector<SweepPoint>& points,
     const std::optional<std::string>& folder) {
     std::map<int, std::vector<std::string>> rows;
-    // Unlike sweepRows(), this does not protect the table, which the sweep may have to rewrite.
-    if (const std::string table = folder.value_or("") + "/sweep.csv";
-        folder && std::filesystem::exists(table))
-        rows = rowsOf(fileText(table, maxTableBytes), plan, table);
+    if (folder)
+        rows = rowsBeforeResuming(*folder, plan);
     std::erase_if(rows, [&plan](const auto& row) { return !disturbedPoints(plan, {row}).empty(); });
     double seconds = 0;
     for (const SweepPoint& point : points)

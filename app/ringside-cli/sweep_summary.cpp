@@ -258,8 +258,8 @@ static std::string resultTable(const SweepPlan& plan, const std::vector<SweepMea
 std::string meansTable(const SweepPlan& plan, const std::vector<SweepMean>& means) {
     return resultTable(plan, means)
         + (variesBatchAtFixedTime(plan)
-                ? "Every batch size has the same compute time per batch. To scale it, use "
-                  "--adapt.\n"
+                ? "Every batch size has the same compute time per batch. To scale it, omit "
+                  "--no-adapt, or pass --adapt with a sweep file.\n"
                 : "");
 }
 

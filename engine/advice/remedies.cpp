@@ -307,6 +307,8 @@ std::vector<Remedied> remediesOf(const Setup& setup) {
             continue;
         bool valid = true;
         const Scenario changed = withEditThroughout(setup.scenario, [&](Scenario& state) {
+            if (!isEager(now)) // skipping samples is no remedy
+                state.training.epochBy = EpochBy::Samples;
             Adaptation adapted = adapt(state, other.kind, {.scope = AdaptationScope::Comparison});
             valid = valid && adapted.errors.empty();
             state = std::move(adapted.scenario);

@@ -31,7 +31,7 @@ std::shared_ptr<const LoadedTable> unchangedTable(
         auto table = loadTable(scenario);
         const Metadata facts = sampleFacts(parsedJsonIfAny<Metadata>(recorded.json));
         // A very wide table has only its checksum recorded.
-        return table->report.checksum == recorded.checksum
+        return !checksumsDiffer(table->report.checksum, recorded.checksum)
                 && (facts.is_null() || facts == sampleFacts(reportToJson(table->report)))
             ? table
             : nullptr;
@@ -132,8 +132,9 @@ void exportTestData(const std::string& runFile, const std::string& path) {
     if (const std::string change = dataChangeSince(runFile, scenario.data); !change.empty())
         throw FileError("Cannot export the test data: " + change + '.');
     const auto test = loadData(scenario, Part::Test);
-    if (scenario.data.source == DataSource::Csv
-        && !unchangedTable(scenario, readRecordedData(runFile)))
+    if (const RecordedData recorded = readRecordedData(runFile);
+        scenario.data.source == DataSource::Csv
+        && (recorded.checksum.empty() || !unchangedTable(scenario, recorded)))
         throw FileError(phrase("Cannot export the test data: %1 no longer gives the samples that "
                                "the run used. Repeat the run.",
             {scenario.data.path}));

@@ -5,6 +5,7 @@
 #include "engine/fork/fork_weights.h"
 #include "engine/results/data_check.h"
 #include "engine/results/run_journal.h"
+#include "engine/scenario/adaptation/typed_edit.h"
 #include "engine/scenario/planned_changes.h"
 #include "engine/scenario/schema/scenario_json.h"
 #include "engine/strategies/optimizer.h"
@@ -228,12 +229,6 @@ std::string scheduleChange(const Scenario& parent, const Scenario& fork, std::in
 }
 
 } // namespace
-
-Scenario withForkSettings(const Scenario& parent, TypedEdit edit) {
-    edit.kept = {"model.layers"};
-    return checkedScenario(
-        withTypedEdit(ScenarioRequest::exactly(parent), edit).adapted().scenario);
-}
 
 Fork prepareFork(const ForkRequest& request, const std::function<bool()>& keepGoing) {
     const ForkSource source = readForkSource(request.record, request.round);

@@ -2,7 +2,6 @@
 #pragma once
 
 #include "engine/results/fork_start.h"
-#include "engine/scenario/adaptation/typed_edit.h"
 
 #include <functional>
 #include <optional>
@@ -31,9 +30,6 @@ struct Fork {
     double batchSeconds = 0;
     std::string batchSource; ///< where they come from
 };
-
-/// The edit with the parent's model. Throws ScenarioError.
-Scenario withForkSettings(const Scenario& parent, TypedEdit);
 
 /// Reads the parent and finds the weights of that round. Of synchronous kinds they are computed
 /// again, in virtual time, and compared with the record's fingerprints; of kinds whose weights

@@ -4,6 +4,7 @@
 #include "engine/base/whole_range.h"
 #include "engine/results/training_target.h"
 #include "engine/scenario/adaptation/learning_rates.h"
+#include "engine/scenario/adaptation/racks.h"
 #include "engine/scenario/adaptation/steady_state.h"
 #include "engine/scenario/adaptation/typed_edit.h"
 #include "engine/scenario/adaptation/variant.h"
@@ -30,6 +31,7 @@ using nlohmann::json;
 namespace {
 
 constexpr std::size_t mostRuns = 100'000;
+constexpr const char* uplinkPath = "cluster.between_racks";
 
 [[noreturn]] void refuse(std::string path, Phrase sentence) {
     throw ScenarioError(std::move(path), std::move(sentence));
@@ -120,17 +122,29 @@ bool varies(const SweepPlan& plan, std::string_view path) {
     return std::ranges::count(plan.axes, path, &SweepAxis::path) > 0;
 }
 
+/// Like that of racks which were added for an architecture.
+bool hasUsualUplink(const ClusterSettings& cluster) {
+    return cluster.racks > 1 && cluster.betweenRacks == usualUplink(cluster);
+}
+
 Scenario adaptedPoint(
     const SweepPlan& plan, const Scenario& base, std::vector<std::string> settings) {
-    const Scenario start = plan.adaptedFrom.empty() || varies(plan, setupPath)
+    Scenario start = plan.adaptedFrom.empty() || varies(plan, setupPath)
         ? base
         : withUncheckedSettings(base, plan.adaptedFrom);
+    if (hasUsualUplink(start.cluster) && !plan.kept.contains(uplinkPath))
+        start.cluster.betweenRacks = usualUplink(withUncheckedSettings(start, settings).cluster);
     settings.insert(settings.begin(),
         std::string(kindPath) + '=' + std::string(wordOf(base.architecture.kind)));
     TypedEdit edit{.settings = std::move(settings), .kept = plan.kept, .keepsRacks = true};
     if (!plan.steadyState && withSteadyState(base) != base)
         edit.kept.insert("training.steps");
-    return withTypedEdit(ScenarioRequest(start), edit).adapted().scenario;
+    Adaptation point = withTypedEdit(ScenarioRequest(start), edit).adapted();
+    for (const auto& [path, reason] : point.adjustments) // the point is then skipped as invalid
+        if (reason == AdaptationReason::Unsupported && path.starts_with("architecture.")
+            && plan.kept.contains(path))
+            copySetting(path, base, point.scenario);
+    return std::move(point.scenario);
 }
 
 Scenario literalPoint(
@@ -230,6 +244,8 @@ Scenario unadaptedBase(const SweepPlan& plan) {
 void startAdapting(SweepPlan& plan, const Scenario& start) {
     plan.adapts = true;
     plan.omitsRate = false;
+    if (plan.adaptedFrom.empty() && hasUsualUplink(start.cluster)) // its own, so it follows nothing
+        plan.kept.insert(uplinkPath);
     PathSet fixed = plan.kept;
     std::vector<ArchitectureKind> kinds;
     for (const SweepAxis& axis : plan.axes) {

@@ -71,7 +71,7 @@ bool haveSameRuns(const SweepPlan& stored, const SweepPlan& other) {
 
 void requireSameRules(const std::string& folder, const SweepPlan& plan,
     const std::vector<SweepPoint>& points, std::string_view version) {
-    const auto rows = sweepRows(folder, plan, nullptr, false);
+    const auto rows = rowsBeforeResuming(folder, plan);
     const auto hasRow = [&](const SweepPoint& point) { return rows.contains(point.number); };
     if (rows.empty() || std::ranges::all_of(points, hasRow))
         return;

@@ -59,6 +59,12 @@ std::map<int, std::vector<std::string>> rowsOf(std::string_view text, const Swee
     return rows;
 }
 
+std::map<int, std::vector<std::string>> rowsBeforeResuming(
+    const std::string& folder, const SweepPlan& plan) {
+    const std::string table = (std::filesystem::path(folder) / "sweep.csv").string();
+    return rowsOf(std::filesystem::exists(table) ? fileText(table, longest) : "", plan, table);
+}
+
 std::map<int, std::vector<std::string>> sweepRows(
     const std::string& folder, const SweepPlan& plan, std::string* fault, bool readRunFiles) {
     const std::string table = (std::filesystem::path(folder) / "sweep.csv").string();

@@ -57,6 +57,9 @@ std::map<int, std::vector<std::string>> rowsOf(std::string_view text, const Swee
 /// Those of sweep.csv in a sweep's folder; none where it is not there yet.
 std::map<int, std::vector<std::string>> sweepRows(const std::string& folder, const SweepPlan&,
     std::string* fault = nullptr, bool readRunFiles = true);
+/// Unlike sweepRows(), this does not protect the table, which the sweep may have to rewrite.
+std::map<int, std::vector<std::string>> rowsBeforeResuming(
+    const std::string& folder, const SweepPlan&);
 /// The table as text, with its head.
 std::string sweepTableText(const SweepPlan&, const std::map<int, std::vector<std::string>>& rows);
 

@@ -51,9 +51,10 @@ private slots:
         QCOMPARE(fixed.fact("quorum").value, 3.0);
         // One that is always late makes the others wait, so after five rounds three must do; these
         // do not wait, so it stays there for the other 45.
-        const RunFacts moving = factsWith({"architecture.kind=eager-quorum",
-            "architecture.quorum=4", "architecture.adapt_every=5", "training.epochs=1",
-            "cluster.stragglers=[{\"kind\":\"fixed\",\"worker\":3,\"factor\":9}]"});
+        const RunFacts moving
+            = factsWith({"architecture.kind=eager-quorum", "architecture.quorum=4",
+                "architecture.adapt_every=5", "training.epochs=1", "training.epoch_by=rounds",
+                "cluster.stragglers=[{\"kind\":\"fixed\",\"worker\":3,\"factor\":9}]"});
         QCOMPARE(moving.fact("quorum").value, 3.1);
     }
 

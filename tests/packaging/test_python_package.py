@@ -112,7 +112,7 @@ class Commands(InFolder):
         self.assertEqual(run.table("rounds")["step"], [0, 1, 2, 3])
         prediction = ringside.predict("first-run", workers=range(2, 4), kinds=["ring", "pipeline"], **fields)
         self.assertAlmostEqual(prediction.table[0]["step_s"], expected, 5)
-        self.assertIn("3 stages need at least 3 layers", repr(prediction))
+        self.assertIn("has too few layers", repr(prediction))
 
     def test_a_run_file_lasts_as_long_as_its_run_unless_it_is_saved(self):
         run = ringside.simulate("first-run", steps=2)

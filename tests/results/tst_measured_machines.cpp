@@ -152,7 +152,8 @@ private slots:
         const QString text = QString::fromStdString(verdictText(verdict));
         QVERIFY2(text.contains("The slow link of pc2 costs") && !text.contains("core"),
             qPrintable(text));
-        QVERIFY(std::abs(verdict.unexplainedSeconds.value_or(1e9)) < 0.02 * verdict.totalSeconds);
+        QVERIFY2(std::abs(verdict.unexplainedSeconds.value_or(1e9)) < 0.02 * verdict.totalSeconds,
+            qPrintable(text));
 
         actual.cluster.machines[1].bandwidthBitsPerS.reset();
         const QTemporaryDir other;

@@ -109,7 +109,7 @@ void Result::hasTheKeysOfTheContract() {
         "bytes_sent bytes_received messages_sent gradients memory_held_bytes memory_peak_bytes "
         "peak_microbatches activation_peak_bytes memory longest_late_streak "
         "longest_null_streak");
-    QCOMPARE(keysOf(json["nodes"][0]["wait_by_cause_s"]).join(' '), "S L H B P G U C");
+    QCOMPARE(keysOf(json["nodes"][0]["wait_by_cause_s"]).join(' '), "S L H B P G U");
     QCOMPARE(keysOf(json["nodes"][0]["memory"]).join(' '),
         "weights_bytes gradients_bytes optimizer_state_bytes activations_bytes buffers_bytes");
     QCOMPARE(keysOf(json["ledger"]).join(' '), "produced on_time late pending dropped cut");

@@ -96,7 +96,7 @@ private slots:
         row("faults=[{}]", "faults[0].at", "cluster_s");
         row("faults=[{\"at\":{\"step\":1},\"node\":\"worker-0\",\"action\":\"trip\"}]",
             "faults[0].action", "kill");
-        row("ringside=2", "ringside", "available: 1");
+        row("ringside=3", "ringside", "available: 2");
         row("cluster.wrokers=4", "cluster.wrokers", "did you mean \"workers\"");
         row("training.workers=4", "training.workers", "did you mean \"cluster.workers\"");
         row("training.lerning_rate=1", "training.lerning_rate", "did you mean \"learning_rate\"");

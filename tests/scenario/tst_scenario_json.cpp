@@ -219,7 +219,7 @@ private slots:
 
     void everyFieldIsWritten() {
         const auto json = scenarioToJson(Scenario{});
-        QVERIFY(json["ringside"] == 1);
+        QVERIFY(json["ringside"] == 2);
         QCOMPARE(json["cluster"].size(), std::size_t(19));
         QCOMPARE(json["training"].size(), std::size_t(20));
         QVERIFY(json["training"]["steps"].is_null());

@@ -266,10 +266,12 @@ private slots:
                 Scenario scenario = trainingScenario(ArchitectureKind::PsAsync, workers);
                 scenario.architecture.updateS = updateS;
                 const TraceList trace = train(scenario);
+                const double rate
+                    = 0.1 / workers; // each gradient has the weight that it has in a mean
                 AsyncServer server(startOf(scenario), static_cast<std::size_t>(workers));
                 for (const UpdateEvent& update : trace.updates)
                     QCOMPARE(
-                        server.push(update.worker, networkGradient(scenario), 0.1), update.age);
+                        server.push(update.worker, networkGradient(scenario), rate), update.age);
                 QVERIFY(distance(trace.snapshots.at(5), server.weights) < 2e-5);
             }
         }

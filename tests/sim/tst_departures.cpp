@@ -151,6 +151,7 @@ void makeItTrain(Scenario& scenario) {
     scenario.architecture.missedResults = MissedResults::Queue;
     scenario.model.layers = {196, 8, 10};
     scenario.training.batch = 10;
+    scenario.training.epochBy = EpochBy::Rounds; // the checks know the round of each evaluation
     scenario.training.momentum = 0.5;
     scenario.cluster.gradientBytes.reset();
 }

@@ -17,7 +17,7 @@ Scenario eager(const std::string& kind) {
         "cluster": {"workers": 4, "compute": {"kind": "fixed", "seconds": 0.02},
             "stragglers": [{"kind": "video_like"}]},
         "model": {"layers": [196, 16, 10]}, "data": {"source": "fashion-mini"},
-        "training": {"batch": 10, "steps": 120, "learning_rate": 0.1}})");
+        "training": {"batch": 10, "steps": 120, "learning_rate": 0.1, "epoch_by": "rounds"}})");
     return withSetting(scenario, "architecture.kind=" + kind);
 }
 

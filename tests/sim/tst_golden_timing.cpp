@@ -39,6 +39,7 @@ Scenario scenarioOf(const json& input) {
     scenario.architecture.kind = kindOf(kind);
     if (kind.starts_with("local-sgd-"))
         scenario.architecture.period = std::stoi(kind.substr(10));
+    scenario.architecture.quota = Quota::PerWorker;
     scenario.architecture.servers = input.value("S", 1);
     scenario.architecture.updateS = input.value("t_update", 0.0);
     if (input.contains("buckets")) {

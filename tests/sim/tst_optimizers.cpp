@@ -219,8 +219,8 @@ private slots:
     }
 
     void eagerReplicasStayEqualAfterARestart() {
-        const TraceList trace = trained(withRestart(
-            referenceScenario("adamw", R"({"architecture":{"kind":"eager-majority"}})")));
+        const TraceList trace = trained(withRestart(referenceScenario("adamw",
+            R"({"architecture":{"kind":"eager-majority"},"training":{"epoch_by":"rounds"}})")));
         QVERIFY(rejoined(trace));
         QCOMPARE(trace.replicas.at({19, 1}), trace.replicas.at({19, 0}));
     }

@@ -117,6 +117,7 @@ private slots:
                 Scenario scenario = scenarioFor(ArchitectureKind::Tree, workers);
                 scenario.cluster.gradientBytes = bytes;
                 scenario.cluster.segmentBytes = 1e9;
+                scenario.architecture.pieceBytes = 32768;
                 scenario.cluster.compute.seconds = 1e-6;
                 const double ratio = steadyStep(scenario) / formula(scenario);
                 QVERIFY2(ratio > 0.85 && ratio < 1.15,

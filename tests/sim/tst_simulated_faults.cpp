@@ -221,7 +221,8 @@ private slots:
         }
     }
     void othersGoOnWithoutTheFrozenOne() {
-        Scenario scenario = withSetting(ring("[]"), "architecture.kind=ps-async");
+        Scenario scenario = withSettings(
+            ring("[]"), {"architecture.kind=ps-async", "architecture.quota=per_worker"});
         const auto finish = [](const RunResult& result, std::size_t node) {
             return result.accounts[node].finish;
         };

@@ -17,6 +17,7 @@ constexpr Step steps = 50;
 Scenario scenarioFor(ArchitectureKind kind, int workers, double factor, Rank slow) {
     Scenario scenario;
     scenario.architecture.kind = kind;
+    scenario.architecture.quota = Quota::PerWorker;
     scenario.cluster.workers = workers;
     scenario.cluster.gradientBytes = 53032;
     scenario.cluster.bandwidthBitsPerS = bandwidthBits;

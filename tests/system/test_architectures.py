@@ -65,11 +65,6 @@ class Answer(Case):
         self.assertEqual(self.line("run first-run --set epochs=1 --architecture ps"),
                          headlines["first-run > Parameter server"])
 
-    def test_a_note_names_what_only_the_gui_adjusts(self):
-        self.assertIn("architecture.piece_bytes", self.line("simulate first-run --architecture tree", "note"))
-        self.assertIn("architecture.data_parallel",
-                      self.line("simulate first-run --architecture pipeline --set workers=16 --set epochs=1", "note"))
-
     def test_only_the_option_gives_a_baseline(self):
         self.assertEqual(self.line("simulate first-run --set architecture.kind=ps"), "2.66 s per epoch")
 
@@ -88,18 +83,25 @@ class Answer(Case):
         self.assertLess(len(text.splitlines()), 24)
         self.assertRegex(self.line("simulate llama-3-8b --architecture ring"), "^Out of memory")
 
-    def test_a_sweep_adapts_like_the_option_or_warns(self):
+    def test_a_sweep_gives_all_architectures_the_same_layers_and_racks(self):
         setup = f"first-run --set workers=8 --set epochs=2 --set stragglers={SLOW_WORKER}"
         sweep = f"sweep {setup} --simulate --vary architecture.kind=ring,hierarchical,sharded,eager-solo"
-        self.assertRegex(self.cli(f"{sweep} --no-adapt --out plain").stderr, "hierarchical.*cluster.racks")
-        warnings = self.cli(f"{sweep} --out s").stderr
-        self.assertRegex(warnings, "hierarchical.*not comparable")
+        self.assertIn("adjusted for all runs", self.cli(f"{sweep} --out s").stderr)
         self.cli("sweep --resume --out s")
-        for row in self.rows("s/sweep.csv"):
-            alone = self.json(f"simulate {setup} --architecture {row['architecture']}")
+        shared = "--set layers=196-64-64-64-64-64-64-64-10 --set racks=2"
+        shared += " --set between_racks.bandwidth_bits_per_s=10Mbit/s --set between_racks.latency_s=100us"
+        for row in self.rows("s/sweep.csv")[:3]:
+            alone = self.json(f"simulate {setup} {shared} --architecture {row['architecture']}")
             self.assertNear(float(row["whole_epoch_s"]), alone["whole_epoch_s"], 1e-5)
-        self.assertIn("overrides --set training.epoch_by",
-                      self.cli(f"{sweep} --adapt --set epoch_by=rounds --out r").stderr)
+
+    def test_added_racks_follow_a_varied_network_and_own_racks_do_not(self):
+        own = "--set racks=2 --set between_racks.bandwidth_bits_per_s=10Mbit/s --set between_racks.latency_s=100us"
+        for name, racks in (("added", ""), ("own", own)):
+            setup = f"first-run --set epochs=1 {racks}"
+            self.cli(f"sweep {setup} --simulate --vary architecture.kind=ring,hierarchical "
+                     f"--vary bandwidth=1Gbit/s --out {name}")
+            alone = self.json(f"simulate {setup} --architecture hierarchical --set bandwidth=1Gbit/s")
+            self.assertNear(float(self.rows(f"{name}/sweep.csv")[1]["whole_epoch_s"]), alone["whole_epoch_s"], 1e-5)
 
 
 class Training(Case):
@@ -150,7 +152,6 @@ class Adapting(Case):
         self.assertEqual(json.loads(done.stdout)["training"]["batch"], 100)
         done = self.cli("scenario show first-run --architecture pipeline --set batch=40")
         self.assertEqual(json.loads(done.stdout)["training"]["batch"], 40)
-        self.assertIn("note: The global batch differs", done.stderr)
         self.cli("simulate first-run --architecture tree --set overlap=true", 2)
 
     def test_setting_the_adapted_value_changes_nothing(self):
@@ -167,13 +168,13 @@ class Adapting(Case):
         self.cli("simulate one-slow-worker --set epochs=2 --train --record r.ringside")
         for kind in ("eager-solo", "pipeline", "hierarchical"):
             done = self.cli(f"fork r.ringside --round 33 --architecture {kind} --simulate")
-            self.assertIn("adjusted", done.stderr)
+            self.assertEqual("adjusted" in done.stderr, kind != "eager-solo")
             self.assertNotIn("model.layers", done.stderr)
 
     def test_a_chart_combines_runs_with_either_definition_of_an_epoch(self):
         run = "run one-slow-worker --set epochs=1 --set batch=200 --record"
         self.cli(f"{run} ring.ringside")
-        for name, option in (("rounds", "--set architecture.kind="), ("samples", "--architecture ")):
+        for name, option in (("rounds", "--set epoch_by=rounds --architecture "), ("samples", "--architecture ")):
             self.cli(f"{run} {name}.ringside {option}eager-solo")
             done = self.cli(f"export ring.ringside {name}.ringside --what chart:epoch-time --to {name}.csv")
             self.assertNotIn("not in the chart", done.stderr)
@@ -198,7 +199,7 @@ class Adapting(Case):
 
     def test_comparisons_name_another_global_batch(self):
         for name, setting in (("p", "seed=1"), ("r", "architecture.kind=ring")):
-            self.cli(f"simulate pipeline --set epochs=1 --set {setting} --record {name}.ringside")
+            self.cli(f"simulate pipeline --no-adapt --set epochs=1 --set {setting} --record {name}.ringside")
         text = self.cli("compare r.ringside p.ringside").stdout
         self.assertIn("global batch: 384 -> 96", text)
         self.assertIn("different global batches", text)
@@ -467,21 +468,10 @@ class Sweeps(Case):
         self.assertLess(float(alike["drift_over_safe_bound"]), 1)
 
     def test_a_batch_at_a_fixed_time_is_named(self):
-        done = self.cli("sweep first-run --simulate --vary batch=25,50 --out s")
+        done = self.cli("sweep first-run --simulate --no-adapt --vary batch=25,50 --out s")
         self.assertIn("same compute time per batch", done.stdout)
-        self.assertIn("its compute time did not", self.cli("predict first-run --set batch=50").stderr)
-        self.assertEqual(self.cli("predict first-run --kind ring --set batch=50 --set compute.seconds=0.04").stderr, "")
-
-    def test_a_sweep_without_the_activation_window_resumes_without_it(self):
-        command = "sweep one-slow-worker --architecture eager-solo --simulate --set epochs=1 --vary workers=4,6 --out s"
-        self.cli(command + " --set activation_window=false")
-        description = self.folder / "s/sweep.json"
-        plan = json.loads(description.read_text())
-        del plan["scenario"]["architecture"]["activation_window"]  # as an earlier release wrote it
-        description.write_text(json.dumps(plan))
-        self.assertNotIn("activation_window", self.cli(command + " --resume --repeat 2").stderr)
-        self.assertEqual(len(self.rows("s/sweep.csv")), 4)
-        self.assertIn("adjusted architecture.activation_window", self.cli(command + "2").stderr)
+        done = self.cli("sweep first-run --simulate --vary batch=25,50 --out adapted")
+        self.assertNotIn("same compute time per batch", done.stdout)
 
     def test_solo_has_the_reported_speedups(self):
         text = self.cli("sweep paper-eager --repeat 1 --set epochs=12 --out s").stdout

@@ -180,6 +180,7 @@ EXCEPTIONS = {
     r" (name|notes)=": "They only describe the scenario.",
     r" cluster\.(sharing|segment_bytes)=": "They matter only where messages meet on a link.",
     r"(transformer|pipeline|tensor).* cluster\.between_racks\.shared=": "This layout crosses each uplink only once.",
+    r" training\.learning_rate_scaling=none": "Where gradients are averaged, that is what auto means.",
     r"^python .* architecture\.kind=": "The code replaces the algorithm, and the summary says so.",
     r"^sized .* architecture\.missed_results=": "It changes the timing only with late_worker=catchup.",
     r" model\.transformer\.biases=": "Biases count as parameters, but the costs omit them: under 0.2 % of a layer.",

@@ -63,7 +63,9 @@ class GradientWeight(RecordedCase):
     def test_linear_scaling_equals_the_scaled_rate_to_and_from_the_asynchronous_server(self):
         common = "--set workers=8 --set epochs=2"
         linear = f"{common} --set lr=0.05 --set learning_rate_scaling=linear"
-        self.assertEqual(self.accuracy(f"{linear} --architecture ps-async --record async.ringside"),
+        self.accuracy(f"{linear} --record ring.ringside")
+        there = self.json("simulate ring.ringside --train --architecture ps-async --record async.ringside")
+        self.assertEqual(there["evaluations"][-1]["test_accuracy"],
                          self.accuracy(f"{common} --set lr=0.4 --architecture ps-async"))
         back = self.json("simulate async.ringside --train --architecture ring")
         self.assertEqual(back["evaluations"][-1]["test_accuracy"], self.accuracy(linear))

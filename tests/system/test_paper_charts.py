@@ -151,8 +151,7 @@ class Charts(Case):
             self.assertNear(percent, 100 * 3 / (microbatches + 3), 0.01)  # four stages
 
     def test_a_network_that_changes_along_a_curve_is_named(self):
-        self.cli("sweep resnet-50 --simulate --set steps=2 --vary architecture.kind=ps,ring "
-                 "--vary workers=8,16 --out s")
+        self.cli("sweep resnet-50 --simulate --set steps=2 --architecture ps --vary workers=8,16 --out s")
         self.export("s --what chart:study --result throughput")
         self.assertRegex(" ".join(self.done.stdout.split()), "server has links of 960 Gbit/s with 8 workers, but")
 

@@ -88,14 +88,6 @@ class RealClustersTest(unittest.TestCase):
         step = self.step("ps", workers=6, gradient_bytes=212008, bandwidth_bits_per_s=20e6 * 1448 / 1514)
         self.assertAlmostEqual((step - COMPUTE) / measured, 1, delta=0.05)
 
-    def test_sweep_with_the_former_default_segment_resumes(self):
-        command = ["sweep", write_scenario("ps"), "--simulate", "--vary", "cluster.workers=2,3", "--out", "sweep"]
-        self.cli(*command, "--set", "cluster.segment_bytes=262144")
-        self.cli(*command, "--resume", "--repeat", "2")
-        runs = [json.loads(self.cli("inspect", path, "--json").stdout) for path in Path("sweep").glob("*.ringside")]
-        self.assertEqual([run["scenario"]["cluster"]["segment_bytes"] for run in runs], [262144] * 4)
-        self.cli(*command, "--resume", "--repeat", "2", "--set", "cluster.segment_bytes=null", code=2)
-
     def test_table_is_interpolated_and_replaces_the_links(self):
         slow = {"bandwidth_bits_per_s": 1e4, "latency_s": 1, "allreduce_table": TABLE}
         for size, seconds in [(100, 0.004), (55e3, 0.003), (1e5, 0.002), (4e5, 0.005), (3e6, 0.033),

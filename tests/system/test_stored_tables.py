@@ -18,7 +18,7 @@ from typing import Any
 
 ARCHIVE = Path(__file__).resolve().parents[1] / "compat/releases/61f22154/tables.tar.xz"
 STORED_LAYERS = {1: [3, 16, 4], 2: [5, 16, 2], 3: [3, 16, 3], 4: [2, 16, 3]}
-FITTING_LAYERS = {1: [3, 16, 3], 2: [2, 16, 2], 3: [2, 16, 3], 4: [2, 16, 3]}
+FITTING_LAYERS = {1: [2, 16, 3], 2: [2, 16, 2], 3: [2, 16, 3], 4: [2, 16, 3]}
 
 
 def metadata(file: str) -> dict[str, str]:
@@ -98,16 +98,19 @@ class StoredTables(unittest.TestCase):
         self.cli("export reader-4.ringside --what test-data --to t.safetensors")
 
     def test_exports_never_mix_two_readings(self) -> None:
-        for run in ("reader-1-same-shape", "reader-2"):
-            for what in ("weights", "test-data"):
-                error = self.cli(f"export {run}.ringside --what {what} --to w.safetensors", 3).stderr
-                self.assertIn("repeat the run", error.lower())
-                self.assertFalse(Path("w.safetensors").exists())
-        # An asynchronous run stores its weights, and its metadata has the scaling that it used.
-        self.cli("export reader-1-async.ringside --what weights --to w.safetensors")
-        recorded = self.result("inspect reader-1-async.ringside")["data"]["inputs"]
-        self.assertEqual(json.loads(metadata("w.safetensors")["input_mean"]), [one["mean"] for one in recorded])
-        self.assertNotIn("test_lines", metadata("w.safetensors"))
+        for run in ("reader-1-same-shape", "reader-2", "reader-1-async"):
+            with self.subTest(run):
+                self.cli(f"export {run}.ringside --what weights --to stored.safetensors")
+                stored = metadata("stored.safetensors")
+                recorded = self.result(f"inspect {run}.ringside")["data"]["inputs"]
+                self.assertEqual(json.loads(stored["input_mean"]), [one["mean"] for one in recorded])
+                self.assertNotIn("test_lines", stored)
+                with contextlib.closing(sqlite3.connect(f"{run}.ringside")) as database, database:
+                    database.execute("DROP TABLE weights")  # the export must now train again
+                for what in ("weights", "test-data"):
+                    error = self.cli(f"export {run}.ringside --what {what} --to w.safetensors", 3).stderr
+                    self.assertIn("repeat the run", error.lower())
+                    self.assertFalse(Path("w.safetensors").exists())
 
 
 if __name__ == "__main__":

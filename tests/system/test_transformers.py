@@ -70,14 +70,14 @@ class TransformersTest(unittest.TestCase):
     def test_a_preset_follows_the_number_of_workers(self):
         self.assertIn("It would fit on 24 GPUs", self.cli("layouts", "llama-3-70b", "--set", "workers=8").stdout)
 
-    def test_other_workers_keep_the_replicas_or_else_the_split(self):
+    def test_other_workers_keep_the_split_of_a_replica(self):
         counts = "16,32,64,72,96,512"
         rows = self.json("predict", "llama-3-70b", "--kind", "pipeline", "--workers", counts)["rows"]
         self.assertEqual([(row["workers"], row["global_batch"]) for row in rows],
-                         [(16, 16), (32, 32), (64, 256), (96, 96), (512, 256)])
+                         [(16, 16), (32, 32), (64, 64), (72, 72), (96, 96), (512, 512)])
         table = self.cli("sweep", "llama-3-70b", "--simulate", "--vary", "workers=32,64", "--out", "sweep").stdout
-        self.assertRegex(table, r"(?m)^32 .* 1 x 4 x 8\n64 .* 8 x 1 x 8$")
-        self.assertIn("8 x 2 x 8", self.cli("simulate", "llama-3-70b", "--set", "workers=128").stderr)
+        self.assertRegex(table, r"(?m)^32 .* 1 x 4 x 8\n64 .* 2 x 4 x 8$")
+        self.assertIn("data_parallel: 8 -> 4", self.cli("simulate", "llama-3-70b", "--set", "workers=128").stderr)
 
     def test_advice_leaves_model_parallelism(self):
         advice = self.cli("advise", "llama-3-8b", "--architecture", "tensor", "--set", "workers=8").stdout

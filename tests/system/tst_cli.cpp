@@ -152,11 +152,10 @@ void Cli::simulateRepeatsItself() {
 void Cli::summaryExplainsEpochs() {
     const auto summary = [this](const char* line) { return m_cli.call(words(line)).out; };
     QVERIFY(summary("simulate first-run --set steps=12").contains(": 12 steps (0.24 of an epoch)"));
-    QVERIFY(summary("simulate one-slow-worker --set architecture.kind=eager-solo")
-                .contains("an epoch is 33 rounds, not one pass over the data. `--architecture"));
-    QVERIFY(summary("simulate one-slow-worker --set architecture.kind=ps-async")
-                .contains("`--architecture ps-async`"));
-    QVERIFY(!summary("simulate first-run --set architecture.kind=ps-async").contains("note:"));
+    const QByteArray lessWork = "a synchronous run computes";
+    QVERIFY(summary("simulate one-slow-worker --architecture eager-solo --set epoch_by=rounds")
+                .contains(lessWork));
+    QVERIFY(!summary("simulate one-slow-worker --architecture eager-solo").contains(lessWork));
 }
 
 /// The simulator skips tracing the waits of equal workers; `inspect` traces them.
@@ -248,7 +247,7 @@ void Cli::catalogIsTheScenariosWords() {
         const QString kind = row["id"].toString();
         const QStringList whole{"scenario", "validate", "first-run", "--set",
             "architecture.kind=" + kind, "--set", "model.layers=196-8-8-8-10", "--set",
-            "training.batch=24"};
+            "training.batch=24", "--no-adapt"};
         QCOMPARE(m_cli.call(whole).out, QByteArray("valid\n"));
     }
 }

@@ -111,7 +111,8 @@ void CliDepartures::othersGoOn_data() {
     QTest::addColumn<QString>("kind");
     QTest::addColumn<QStringList>("more");
     QTest::addColumn<bool>("processes");
-    QTest::newRow("ps-async") << "ps-async" << QStringList{} << false;
+    QTest::newRow("ps-async") << "ps-async" << QStringList{"architecture.quota=per_worker"}
+                              << false;
     QTest::newRow("ps-async, pool, two servers, bound")
         << "ps-async"
         << QStringList{"architecture.quota=shared", "architecture.servers=2",
@@ -141,7 +142,7 @@ void CliDepartures::othersGoOn() {
     for (const StepEvent& step : record.steps)
         done[step.node] = std::max(done[step.node], step.step + 1);
     QVERIFY(done[0] < steps);
-    if (more.isEmpty()) {
+    if (!more.contains("architecture.quota=shared")) {
         for (Rank rank = 1; rank < workers; ++rank)
             QCOMPARE(done[rank], Step{steps});
         if (kind != "ps-async")

@@ -99,7 +99,10 @@ void CliExport::runsHaveARowEach() {
     QCOMPARE(lines.size(), 4); // head, two runs, the end
     QVERIFY(lines[0].startsWith("run,repeat,outcome,") && lines[0].contains(",whole_epoch_s,"));
     QVERIFY(lines[1].startsWith("1,1,finished,") && lines[1].contains("many/2.ringside"));
-    QVERIFY(lines[2].contains(",ring,4,"));
+    const auto cell = [&](const char* column) {
+        return lines[2].split(',').value(lines[0].split(',').indexOf(column));
+    };
+    QCOMPARE(cell("architecture") + ' ' + cell("workers"), "ring 4");
     QCOMPARE(m_cli.call(words("export many --what runs --to runs.pdf")).code, 2);
 }
 

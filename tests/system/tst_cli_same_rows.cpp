@@ -366,7 +366,7 @@ void TestCliSameRows::runEqualsSimulation_data() {
 void TestCliSameRows::runEqualsSimulation() {
     QFETCH(QStringList, settings);
     settings = QStringList{"training.steps=24", "model.layers=[196,16,10]"} + settings;
-    QStringList arguments{"first-run"};
+    QStringList arguments{"first-run", "--no-adapt"};
     for (const QString& setting : settings)
         arguments << "--set" << setting;
     const QString run = m_commands.path("run.ringside"), twin = m_commands.path("twin.ringside");

@@ -105,11 +105,11 @@ class GuiActions : public QObject {
                                                                  : std::nullopt;
     }
 
-    /// With random timing, a phase differs from the simulation whose time the screen shows.
+    /// With random timing, a started run differs from the simulation whose time the screen shows.
     double expectedSeconds(const RecordedFacts& facts) {
         const Scenario shown = bench().results.answer().own.scenario;
         const std::optional<ModelInput> input = simulationInput(shown);
-        if (!input || !hasRandomTiming(shown))
+        if (!input || !hasRandomTiming(shown) || session().showsOpenedRun())
             return facts.epochSeconds.value_or(0);
         const auto estimator = BackgroundEstimates::instance().estimator([] { return true; });
         return estimator({*input}, answerEffort).front().wholeEpochSeconds();

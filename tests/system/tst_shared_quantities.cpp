@@ -176,8 +176,8 @@ private slots:
         m_cli = std::make_unique<CommandLine>();
         m_values.clear();
         const QJsonObject result
-            = json(QString("run first-run --record r.ringside --set training.epochs=2 --set "
-                           "training.batch=%1 --set architecture.kind=%2%3")
+            = json(QString("run first-run --no-adapt --record r.ringside --set training.epochs=2 "
+                           "--set training.batch=%1 --set architecture.kind=%2%3")
                        .arg(batch)
                        .arg(kind, settings)
                        .split(' '));

@@ -4,6 +4,7 @@
 #include "engine/base/error.h"
 #include "engine/data/table_scenario.h"
 #include "engine/library/library_entry.h"
+#include "engine/record/run_file.h"
 #include "engine/scenario/schema/scenario_json.h"
 #include "engine/words/error_text.h"
 #include "views/portable/moment/round_slice.h"
@@ -25,11 +26,6 @@ constexpr int pausedIntervalMs = 150, readsUntilPaused = 30;
 constexpr int batchesUnderWay = 2;
 /// Rows a batch: about 10 ms of reading, so that the window's share of a batch stays small as well.
 constexpr std::int64_t rowsABatch = 15000;
-
-bool looksLikeRunFile(const QString& path) {
-    QFile file(path);
-    return file.open(QIODevice::ReadOnly) && file.read(15) == "SQLite format 3";
-}
 
 } // namespace
 
@@ -57,7 +53,7 @@ void RecordTail::open(int generation, const QString& path) {
     m_generation = generation;
     if (refuseSpecialFile(path))
         return;
-    if (!looksLikeRunFile(path)) {
+    if (!isRunFile(path.toStdString())) {
         openScenario(path);
         return;
     }

@@ -67,7 +67,7 @@ signals:
     void restarted(int generation);
     void drained(int generation);
     void scenarioRead(int generation, ringside::ScenarioPointer scenario);
-    /// A field of a former version in the scenario that was read.
+    /// A field that was ignored or adjusted in the scenario that was read.
     void fieldLeftOut(int generation, QString path);
     void failed(int generation, QString sentence);
     void roundRead(int generation, ringside::RoundSlicePointer slice);

@@ -164,7 +164,7 @@ signals:
     void fileOpened(const QString& path);
     /// All rows of an opened run file are in the store.
     void fileRead();
-    /// The scenario that was opened has a field that former versions needed.
+    /// A field of the opened scenario was ignored or adjusted.
     void fieldLeftOut(const QString& field);
     void openFailed(const QString& path, const QString& sentence);
     void roundRead(const ringside::RoundSlicePointer& slice);

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/window/fork_dialog.h"
 
-#include "engine/fork/fork.h"
+#include "engine/scenario/adaptation/typed_edit.h"
 #include "engine/scenario/schema/json_text.h"
 #include "engine/scenario/schema/scenario_json.h"
 #include "engine/words/catalog_words.h"

@@ -8,7 +8,7 @@ qt_add_lrelease(views-words TS_FILES ${translation_files} QM_FILES_OUTPUT_VARIAB
 qt_add_resources(views-words translations PREFIX /ringside BASE ${CMAKE_CURRENT_BINARY_DIR} FILES ${translation_binaries})
 qt_add_resources(views-words words PREFIX /ringside BASE ${PROJECT_SOURCE_DIR}/resources FILES ${PROJECT_SOURCE_DIR}/resources/glossary.json)
 add_executable(engine-texts EXCLUDE_FROM_ALL ${PROJECT_SOURCE_DIR}/translations/engine_texts.cpp)
-target_link_libraries(engine-texts PRIVATE engine-catalog engine-results engine-scenario engine-sweep engine-table)
+target_link_libraries(engine-texts PRIVATE engine-catalog engine-results engine-scenario engine-sweep)
 set(engine_texts ${CMAKE_CURRENT_BINARY_DIR}/engine_texts.cpp)
 set(translated engine/answer engine/setup engine/shaping engine/words views app/ringside)
 list(TRANSFORM translated PREPEND ${PROJECT_SOURCE_DIR}/)

@@ -51,6 +51,8 @@ ScenarioRequest withEditedValues(const ScenarioRequest& start, const Scenario& s
         if (edit.kept.contains(path)) // the request stores them in terms of its own architecture
             typed.insert(path);
     const ArchitectureKind kind = literal.architecture.kind;
+    if (literal.cluster.gpusPerNode == 1 && !spansRacks(kind)) // that is a flat network
+        typed.erase("cluster.gpus_per_node");
     const bool hasRacks = shown.cluster.racks > 1 || start.scenario().cluster.racks > 1;
     PathSet fixed = typed, kept = edit.kept;
     fixed.insert(kept.begin(), kept.end());
@@ -143,6 +145,12 @@ ScenarioRequest withTypedEdit(const ScenarioRequest& request, const TypedEdit& e
             withScaledBatch(shown, literal.training.batch), edit.settings);
     literal.architecture.kind = edit.architecture.value_or(literal.architecture.kind);
     return withEditedValues(request, shown, literal, typed, edit);
+}
+
+Scenario withForkSettings(const Scenario& parent, TypedEdit edit) {
+    edit.kept = {"model.layers"};
+    return checkedScenario(
+        withTypedEdit(ScenarioRequest::exactly(parent), edit).adapted().scenario);
 }
 
 Adaptation adaptationAgainst(const Scenario& literal, const ScenarioRequest& request) {

@@ -31,6 +31,10 @@ ScenarioRequest withFieldEdit(
 /// The same edit for typed assignments. Throws ScenarioError if a value is out of range.
 ScenarioRequest withTypedEdit(const ScenarioRequest&, const TypedEdit&);
 
+/// The edit of a run that continues from its weights, and so keeps its layers. Throws
+/// ScenarioError.
+Scenario withForkSettings(const Scenario& parent, TypedEdit);
+
 /// The request's adaptation, whose adjustments are all settings that differ from `literal`.
 Adaptation adaptationAgainst(const Scenario& literal, const ScenarioRequest&);
 

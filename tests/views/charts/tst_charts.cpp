@@ -294,9 +294,7 @@ private slots:
         QVERIFY(figure.x.high >= 32); // the run is on it
         measurements.add(measured(scenario, ArchitectureKind::Ring, 2, 2.0));
         measurements.add(measured(scenario, ArchitectureKind::EagerMajority, 2, 1.0));
-        // That run counts its epochs in rounds, so only an explicit selection shows it.
-        QCOMPARE(measuredArchitectures(scenario, measurements).size(), std::size_t(2));
-        measurements.markAsSelection();
+        QCOMPARE(measuredArchitectures(scenario, measurements).size(), std::size_t(3));
         std::vector<Marker> markers;
         for (const FigureSeries& series :
             epochTimeFigure(scenario, measurements, measuredArchitectures(scenario, measurements))

@@ -163,10 +163,12 @@ private slots:
                 = splitsModel(kind.kind) ? ArchitectureKind::Ring : kind.kind;
             QTest::newRow(kind.id.data())
                 << (splitsModel(kind.kind) ? adaptedTo(scenario, kind.kind) : scenario)
-                << (splitsModel(kind.kind)                        ? 300'000
-                           : updatesOnArrival(kind.kind)          ? 240'000
-                           : kind.topology == Topology::Hypercube ? 198'000
-                                                                  : 183'000);
+                << (splitsModel(kind.kind)               ? 300'000
+                           : updatesOnArrival(kind.kind) ? 240'000
+                           : kind.topology == Topology::Hypercube
+                               || kind.kind == ArchitectureKind::Tree
+                           ? 204'000
+                           : 190'000);
         }
         scenario.architecture.kind = ArchitectureKind::Ring;
         scenario.cluster.workers = 24;

@@ -166,7 +166,13 @@ class TestPageBrowser : public QObject {
             const std::vector<PlacedMark> marks = placeMarks(frame, layout);
             QCOMPARE(places.size(), qsizetype(marks.size()));
             for (const PlacedMark& mark : marks)
-                QVERIFY(distanceTo(mark, layout.body.topLeft(), places) < nearEnough);
+                QVERIFY2(distanceTo(mark, layout.body.topLeft(), places) < nearEnough,
+                    qPrintable(QString("round %1: \"%2\" at %3, %4 is not among ")
+                                   .arg(round)
+                                   .arg(mark.message->label)
+                                   .arg(mark.centre.x() - layout.body.left())
+                                   .arg(mark.centre.y() - layout.body.top())
+                        + QJsonDocument(places).toJson(QJsonDocument::Compact)));
             m_compared += marks.size();
         }
     }

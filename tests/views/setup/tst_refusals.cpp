@@ -76,7 +76,8 @@ private slots:
         const char* const rows[][4]{{"Lernrate", "first-run", "-0,1",
                                         "muss größer als 0 und höchstens 1000 sein, nicht -0,1."},
             {"Gradientenakkumulation", "first-run", "100",
-                "Der globale Batch (Batch × Replikate × Akkumulation) umfasst 10000 Samples, der "
+                "Batch pro Worker: Der globale Batch (Batch × Replikate × Akkumulation) umfasst "
+                "10000 Samples, der "
                 "Datensatz aber nur 5000."},
             {"Straggler", "first-run", R"([{"kind":"fixed","worker":4,"factor":2}])",
                 "Worker: muss einen der Worker 0 bis 3 nennen, nicht 4."},
@@ -163,7 +164,8 @@ private slots:
         load("first-run");
         SetupEdits& setup = m_window.bench().setup;
         setup.choose(setup.request().withArchitecture(ArchitectureKind::PsAsync));
-        QCOMPARE(value("Lernraten-Skalierung"), "÷ Worker");
+        QCOMPARE(value("Lernraten-Skalierung"), "automatisch");
+        QVERIFY(!sumsGradients(scenario()));
     }
 };
 

@@ -97,7 +97,7 @@ class TestGermanErrors : public QObject {
                                       .replaceInStrings(std::strerror(ENOENT), "")
                                       .replaceInStrings(m_folder.path(), "");
         QVERIFY2(texts.filter(english).isEmpty(), qPrintable(texts.filter(english).join('\n')));
-        QVERIFY2(isShown, qPrintable(texts.filter(QRegularExpression(": ")).join('\n')));
+        QVERIFY2(isShown, qPrintable(texts.filter(QRegularExpression(".{30}")).join('\n')));
     }
 
 private slots:
@@ -160,7 +160,7 @@ private slots:
                                 << "kein gültiges JSON (Zeile 2";
         QTest::newRow("misspelled") << "b.json"
                                     << R"({"cluster": {"wrokers": 4}})"
-                                    << "meinten Sie \"cluster.workers\"?";
+                                    << "meinten Sie \"workers\"?";
         QTest::newRow("architecture") << "c.json"
                                       << R"({"architecture": {"kind": "star"}})"
                                       << "\"star\" ist unbekannt";
@@ -176,7 +176,7 @@ private slots:
                                      << "ist keine Laufdatei";
         QTest::newRow("one column") << "g.csv"
                                     << "wert\n1\n2\n3\n4\n5\n6\n"
-                                    << "hat nur eine Spalte";
+                                    << "hat eine Spalte";
     }
     void file() {
         QFETCH(QString, name);
@@ -188,7 +188,7 @@ private slots:
 
     void missingFile() {
         open(m_folder.filePath("weg.json"));
-        expect("lässt sich nicht lesen");
+        expect("kann nicht gelesen werden");
     }
 
     void truncatedRunFile() {

@@ -123,7 +123,9 @@ LessonPair triedPair(const LessonPair& start, const std::vector<std::string>& co
 Scenario withRunTabSettings(Scenario scenario) {
     if (!isEager(scenario.architecture.kind))
         return scenario;
-    scenario.architecture.missedResults = ArchitectureSettings().missedResults;
+    for (const char* path :
+        {"architecture.missed_results", "architecture.activation_window", "training.epoch_by"})
+        copySetting(path, Scenario(), scenario);
     return ScenarioRequest(scenario).adapted().scenario;
 }
 
