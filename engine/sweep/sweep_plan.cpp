@@ -143,7 +143,7 @@ Scenario adaptedPoint(
     for (const auto& [path, reason] : point.adjustments) // the point is then skipped as invalid
         if (reason == AdaptationReason::Unsupported && path.starts_with("architecture.")
             && plan.kept.contains(path))
-            copySetting(path, base, point.scenario);
+            copySetting(path, start, point.scenario);
     return std::move(point.scenario);
 }
 

@@ -23,7 +23,7 @@ Scenario nativeRoom(const std::string& kind, int workers) {
     return withSettings(Scenario(),
         {"architecture.kind=" + kind, "cluster.workers=" + std::to_string(workers),
             "cluster.emulate=false", "model.layers=[196,1024,10]", "training.steps=8",
-            "training.batch=50"});
+            "training.batch=50", "training.epoch_by=rounds"});
 }
 
 std::vector<MachineRow> fourMachines() {

@@ -107,9 +107,9 @@ class StoredTables(unittest.TestCase):
                 self.assertNotIn("test_lines", stored)
                 with contextlib.closing(sqlite3.connect(f"{run}.ringside")) as database, database:
                     database.execute("DROP TABLE weights")  # the export must now train again
-                for what in ("weights", "test-data"):
+                for what in ("test-data",) if "async" in run else ("weights", "test-data"):  # it has checkpoints
                     error = self.cli(f"export {run}.ringside --what {what} --to w.safetensors", 3).stderr
-                    self.assertIn("repeat the run", error.lower())
+                    self.assertRegex(error, "Repeat the run|cannot be recomputed")
                     self.assertFalse(Path("w.safetensors").exists())
 
 

@@ -336,6 +336,7 @@ private slots:
             std::vector<Scenario> scenarios;
             for (const ArchitectureKind kind : {Ring, Ps, PsAsync, P2p, Gossip, LocalSgd})
                 scenarios.push_back(lectureScenario(kind, workers));
+            scenarios[2].architecture.quota = Quota::PerWorker; // its step then ends with weights
             scenarios.push_back(withSetting(scenarios.front(), "architecture.compression=top_k"));
             for (const QSizeF& size : {QSizeF(748, 315), QSizeF(670, 590)}) {
                 std::map<double, std::pair<double, double>> lengths; // least and most, by bytes

@@ -12,6 +12,7 @@
 #include "views/window/file_opener.h"
 #include "views/window/main_window.h"
 #include "views/window/menus.h"
+#include "views/window/status_strip.h"
 
 #include <QApplication>
 #include <QComboBox>
@@ -77,8 +78,8 @@ class TestGermanErrors : public QObject {
         QFAIL("No file dialog is open.");
     }
 
-    static QStringList visibleTexts() {
-        QStringList texts;
+    QStringList visibleTexts() const {
+        QStringList texts{m_window->findChild<StatusStrip*>()->sentence()};
         for (QWidget* widget : QApplication::allWidgets())
             if (const auto* label = qobject_cast<QLabel*>(widget); label && label->isVisible())
                 texts << label->text().replace(QChar::Nbsp, u' ');
@@ -131,7 +132,7 @@ private slots:
                                     << "5 kg"
                                     << "Geben Sie einen Wert wie";
         QTest::newRow("readable units") << "cluster.bandwidth_bits_per_s"
-                                        << "1"
+                                        << "1 bit/s"
                                         << "bit/s sein, nicht 1 bit/s";
         QTest::newRow("input layer") << "model.layers"
                                      << "100-64-10"
