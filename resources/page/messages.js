@@ -38,7 +38,7 @@ function placeInStar(mark, { lane, position, moving }, { run }, layout) {
   const ahead = moving.filter((other, i) => other.mark !== TRIANGLE && (inbound ? other.to : other.from) === server
     && sign * (message.end - other.end || own - i) > 0).length;
   const alone = message.first - message.start + message.bytes * run.secondsPerByte;
-  const unqueued = run.secondsPerByte && message.mark !== TRIANGLE ? clamp(alone / (message.end - message.start), 1e-3, 1) : 1;
+  const unqueued = run.secondsPerByte ? clamp(alone / (message.end - message.start), 1e-3, 1) : 1;
   const reach = mark.radius + 1, pitch = Math.min(2 * reach, (trunk.length - reach) / run.workers);
   const fromWorker = Math.min(1, (inbound ? position : 1 - position) / unqueued);
   const fromServer = reach + Math.max((1 - fromWorker) * (all - reach - mark.radius), ahead * pitch);

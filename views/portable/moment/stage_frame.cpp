@@ -157,7 +157,7 @@ MessageFrame messageFrameOf(std::size_t i, const RoundSlice& slice, const SliceI
         .isSum = summed > 0,
         .number = isCounted ? std::optional(summed) : std::nullopt,
         .share = index.shareOf(message),
-        .unqueued = info(message.kind).control ? 1 : index.unqueuedShare(message),
+        .unqueued = index.unqueuedShare(message),
         .delivered = message.delivered};
 }
 
