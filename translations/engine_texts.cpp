@@ -93,5 +93,4 @@ int main(int, char** arguments) {
         glossary.insert(definition.get<std::string>());
     }
     write("Glossary", glossary);
-    
 }

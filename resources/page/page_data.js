@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later OR MIT
+/// <reference path="page.d.ts" />
 
 /** @returns {Promise<object>} the data of an exported page, which it holds as a zlib stream in Base64 */
 function readPageData() {

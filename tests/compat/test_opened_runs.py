@@ -121,7 +121,8 @@ class OpenedRuns(unittest.TestCase):
         changed = self.controlled("changed", [latency])
         runs = [stopped, changed, self.controlled("slowed", [slow]),
                 self.record("fork", stopped, "--round", 7, "--steps", 20, command="fork"),
-                self.record("frozen", *SHORT, "--set", 'faults=[{"node":"worker-1","action":"freeze","at":{"cluster_s":0.5}},'
+                self.record("frozen", *SHORT, "--set",
+                            'faults=[{"node":"worker-1","action":"freeze","at":{"cluster_s":0.5}},'
                             '{"node":"worker-1","action":"resume","at":{"cluster_s":1}}]')]
         for run in runs:
             self.assertNotIn("reproduced", inspect(run)["verdict"], run.name)
@@ -152,7 +153,8 @@ class OpenedRuns(unittest.TestCase):
     @needs_window
     def test_periods_of_local_sgd_are_those_that_were_recorded(self) -> None:
         """It averaged every three steps, and also at the end of each epoch of five."""
-        captions = re.findall(r"Local step \d+ of \d+", page_data(self.page(self.released("documents", "pair-old-rule"))))
+        page = self.page(self.released("documents", "pair-old-rule"))
+        captions = re.findall(r"Local step \d+ of \d+", page_data(page))
         self.assertEqual(sorted(set(captions)), sorted(f"Local step {step} of {period}" for period in (2, 3)
                                                        for step in range(1, period + 1)))
 

@@ -147,7 +147,8 @@ class TypedValues(Routes):
     def test_setting_the_kind_never_replaces_layers_or_racks(self):
         for base, kind in (("first-run", "pipeline"), ("first-run", "hierarchical"), ("two-racks", "ps"),
                            ("resnet-50", "p2p")):
-            self.assertIn(f"--architecture {kind}", self.cli(f"simulate {base} --set architecture.kind={kind}", 2).stderr)
+            refusal = self.cli(f"simulate {base} --set architecture.kind={kind}", 2).stderr
+            self.assertIn(f"--architecture {kind}", refusal)
         sharded = self.shown("first-run", "--set", "architecture.kind=sharded", "--set", "steps=1")
         self.assertEqual(sharded["model"]["layers"], [196, 64, 10])
 
@@ -182,7 +183,8 @@ class Versions(Routes):
         plan = {"ringside_sweep": 1, "vary": {"architecture.kind": ["eager-solo"], "batch": [50]}}
         runs = []
         for more in ({}, {"notes": "A comment.", "faults": []}):
-            (self.folder / "plan.json").write_text(json.dumps({**plan, "scenario": {**self.FORMER, "ringside": 1, **more}}))
+            scenario = {**self.FORMER, "ringside": 1, **more}
+            (self.folder / "plan.json").write_text(json.dumps({**plan, "scenario": scenario}))
             runs += [{**one, "notes": ""} for one in self.swept("plan.json")]
         self.assertEqual(runs[0], runs[1])
         self.assertEqual((runs[0]["training"]["epoch_by"], runs[0]["cluster"]["compute"]["seconds"]), ("rounds", 0.02))
@@ -195,7 +197,8 @@ class Versions(Routes):
         table = (self.folder / "s/sweep.csv").read_bytes()
         table = table.replace(self.rows("s/sweep.csv")[1]["cluster_s"].encode(), b"5.5")
         (self.folder / "s/sweep.csv").write_bytes(table)
-        self.assertIn("run 2 (architecture.period=500) took 5.5", self.cli("sweep --resume --repeat 3 --out s", 2).stderr)
+        refusal = self.cli("sweep --resume --repeat 3 --out s", 2).stderr
+        self.assertIn("run 2 (architecture.period=500) took 5.5", refusal)
         self.assertEqual((self.folder / "s/sweep.csv").read_bytes(), table)
         self.cli("sweep --resume --out s")
         self.cli("export s --what runs --to runs.csv")
