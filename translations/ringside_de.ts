@@ -6735,10 +6735,6 @@
         <translation>Die Datei ist kein Text; ihr Format ist %1. Bitte als CSV speichern oder entpacken.</translation>
     </message>
     <message>
-        <source>Line %1 is not %2 text. Save the file as UTF-8, or set data.encoding, for example to Windows-1251 (Russian), CP932 (Japanese), GBK (Chinese) or UTF-16LE.</source>
-        <translation>Zeile %1 ist kein Text in %2. Speichern Sie die Datei als UTF-8 oder setzen Sie die Textkodierung (data.encoding), etwa auf Windows-1251 (Russisch), CP932 (Japanisch), GBK (Chinesisch) oder UTF-16LE.</translation>
-    </message>
-    <message>
         <source>The file is not a delimited table; its format is %1. Save the table as CSV.</source>
         <translation>Die Datei ist keine Tabelle mit Trennzeichen; ihr Format ist %1. Die Tabelle als CSV speichern.</translation>
     </message>
@@ -6913,6 +6909,10 @@
     <message>
         <source>cannot find %1; install the Debian package dataset-fashion-mnist, or use data.source fashion-mini</source>
         <translation>%1 fehlt; installieren Sie das Debian-Paket dataset-fashion-mnist oder wählen Sie als data.source fashion-mini</translation>
+    </message>
+    <message>
+        <source>Line %1 is not %2 text. Save the file as UTF-8, or set data.encoding, for example to Windows-1250 (Polish), Windows-1251 (Russian), CP932 (Japanese), GBK (Chinese) or UTF-16LE.</source>
+        <translation>Zeile %1 ist kein Text in %2. Speichern Sie die Datei als UTF-8 oder setzen Sie die Textkodierung (data.encoding), etwa auf Windows-1250 (Polnisch), Windows-1251 (Russisch), CP932 (Japanisch), GBK (Chinesisch) oder UTF-16LE.</translation>
     </message>
 </context>
 <context>
@@ -13638,16 +13638,16 @@
         <translation>SGD, Adam oder AdamW, wie PyTorch sie definiert.</translation>
     </message>
     <message>
-        <source>Step size of the optimizer, applied to the mean gradient. If omitted, it suits the optimizer: 0.03 with momentum 0.9, and 0.001 with Adam.</source>
-        <translation>Schrittweite des Optimierers, angewendet auf den mittleren Gradienten. Ohne Angabe passt sie zum Optimierer: 0,03 bei Momentum 0,9 und 0,001 bei Adam.</translation>
-    </message>
-    <message>
         <source>With auto, a gradient has the same weight under every architecture. Linear multiplies the rate by the number of replicas. An asynchronous server applies each gradient alone, so there auto and linear divide the rate by the workers, and none does not.</source>
         <translation>Mit auto hat ein Gradient in jeder Architektur dasselbe Gewicht. Linear multipliziert die Lernrate mit der Zahl der Replikate. Ein asynchroner Server wendet jeden Gradienten einzeln an; dort teilen auto und linear die Lernrate durch die Zahl der Worker, none dagegen nicht.</translation>
     </message>
     <message>
         <source>Workers receive a round&apos;s result at slightly different times. With this setting, a worker that started later may finish its gradient before it joins the next round. The window&apos;s length follows from the links. If not set, it is on unless all compute times are random or measured.</source>
         <translation>Die Worker erhalten das Ergebnis einer Runde zu leicht verschiedenen Zeiten. Mit dieser Einstellung darf ein Worker, der später begonnen hat, seinen Gradienten fertig berechnen, bevor er der nächsten Runde beitritt. Die Länge des Fensters folgt aus den Verbindungen. Ohne Angabe ist es eingeschaltet, außer wenn alle Rechenzeiten zufällig oder gemessen sind.</translation>
+    </message>
+    <message>
+        <source>Step size of the optimizer, applied to the mean gradient. If omitted, it suits the optimizer: 0.03 with momentum 0.9, and 0.001 with Adam on images.</source>
+        <translation>Schrittweite des Optimierers, angewendet auf den mittleren Gradienten. Ohne Angabe passt sie zum Optimierer: 0,03 bei Momentum 0,9 und 0,001 bei Adam auf Bildern.</translation>
     </message>
 </context>
 <context>

@@ -62,18 +62,6 @@ bool looksLikePath(const std::string& name) {
                               : "the closest built-in scenario is \"" + likely + "\"."));
 }
 
-/// For a stored scenario whose table is now read with other inputs or classes. Typed settings of
-/// the data or model are the user's to get right.
-void refitLayers(Scenario& scenario, const std::vector<std::string>& settings) {
-    const auto changesShape = [](const std::string& path) {
-        return path.starts_with("data.") || path.starts_with("model.");
-    };
-    if (std::ranges::none_of(assignedSettings(settings), changesShape)
-        && fitLayersToTable(scenario))
-        say("note: model.layers is now " + jsonText(nlohmann::json(scenario.model.layers))
-            + ", to fit the inputs and classes of the table.");
-}
-
 /// The scenario of a recorded run, with what was changed by hand.
 Scenario scenarioOfRun(const std::string& path, const std::vector<std::string>& settings) {
     Scenario scenario = RunReader(path).scenario();
@@ -150,6 +138,16 @@ Scenario loadUncheckedScenario(
     if (found == builtIn.end())
         refuseName(name);
     return scenarioFromJson(found->text);
+}
+
+void refitLayers(Scenario& scenario, const std::vector<std::string>& settings) {
+    const auto changesShape = [](const std::string& path) {
+        return path.starts_with("data.") || path.starts_with("model.");
+    };
+    if (std::ranges::none_of(assignedSettings(settings), changesShape)
+        && fitLayersToTable(scenario))
+        say("note: model.layers is now " + jsonText(nlohmann::json(scenario.model.layers))
+            + ", to fit the inputs and classes of the table.");
 }
 
 std::optional<Scenario> writtenScenario(const std::string& name) {

@@ -29,6 +29,10 @@ Scenario loadScenario(const std::string& name, const std::vector<std::string>& s
 Scenario loadUncheckedScenario(
     const std::string& name, const std::vector<std::string>& settings, TableTask task);
 
+/// For a stored scenario whose table is now read with other inputs or classes. Does nothing if the
+/// `settings` change the data or the model.
+void refitLayers(Scenario&, const std::vector<std::string>& settings);
+
 /// For a prediction or simulation: if `runPath` is the file of a run on several machines,
 /// `scenario` with their measured links and compute times, which is announced. Otherwise `scenario`
 /// itself.

@@ -202,6 +202,11 @@ SweepPlan withArguments(SweepPlan plan, const SweepArguments& arguments, bool qu
 
 SweepPlan newPlan(const SweepArguments& arguments, bool quiet = false) {
     std::optional<SweepPlan> described = describedPlan(arguments.base);
+    if (described && fs::path(arguments.base).filename() == "sweep.json") { // of a sweep's folder
+        locateRecordedData(described->base.data, arguments.base);
+        if (!storedSweepFromText(fileText(arguments.base, longestPlan)).whyClosed.empty())
+            refitLayers(described->base, arguments.settings);
+    }
     SweepPlan plan
         = withArguments(described ? *described : planOfScenario(arguments), arguments, quiet);
     plan.whyClosed.clear();

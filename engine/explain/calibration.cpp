@@ -2,6 +2,7 @@
 #include "engine/explain/calibration.h"
 
 #include "engine/base/file_text.h"
+#include "engine/base/text_encoding.h"
 #include "engine/base/usable_cores.h"
 #include "engine/record/measured_scenario.h"
 #include "engine/record/overview_reader.h"
@@ -9,6 +10,7 @@
 #include "engine/scenario/cluster/network_as_measured.h"
 #include "engine/scenario/quantity_text.h"
 #include "engine/scenario/schema/json_text.h"
+#include "engine/scenario/schema/relaxed_json.h"
 #include "engine/scenario/schema/scenario_json.h"
 #include "engine/scenario/schema/words.h"
 
@@ -84,7 +86,7 @@ Calibration fromRunFile(const std::string& path, const Scenario& scenario) {
 Calibration fromHostFile(const std::string& path, const Scenario& scenario) {
     constexpr std::size_t longest = 65536;
     const std::string text = fileText(path, longest);
-    const auto json = parsedJsonIfAny(text);
+    const auto json = parsedJsonIfAny(toStandardJson(decodeText(text).text));
     const auto number = [&](const char* name, double least, double most) {
         const auto field = json.find(name);
         const bool is = field != json.end() && field->is_number();

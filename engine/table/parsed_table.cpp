@@ -19,7 +19,7 @@ namespace {
 DecodedText decodeTable(std::string bytes, const std::string& encoding, TableNotes& notes) {
     DecodedText decoded = decodeText(std::move(bytes), encoding);
     const std::string_view text = decoded.text;
-    if (text.substr(0, 2).find('\0') != text.npos) // UTF-16 without a byte order mark
+    if (text.substr(0, text.find('\n') + 2).find('\0') != text.npos) // UTF-16 without a mark
         decoded.invalidLine = 1;
     if (decoded.invalidLine > 0)
         throw TableError(TableIssue::WrongEncoding, decoded.invalidLine, decoded.encoding);

@@ -88,7 +88,8 @@ constexpr IssuePattern issuePatterns[]{
     {TableIssue::WrongEncoding,
         translatable(
             "Line %1 is not %2 text. Save the file as UTF-8, or set data.encoding, for example to "
-            "Windows-1251 (Russian), CP932 (Japanese), GBK (Chinese) or UTF-16LE.")},
+            "Windows-1250 (Polish), Windows-1251 (Russian), CP932 (Japanese), GBK (Chinese) or "
+            "UTF-16LE.")},
     {TableIssue::TextFormat,
         translatable(
             "The file is not a delimited table; its format is %1. Save the table as CSV.")},

@@ -50,6 +50,14 @@ Kind randomKind(QRandomGenerator& random) {
 class TestAdaptation : public QObject {
     Q_OBJECT
 private slots:
+    void aDeeperModelKeepsATypedRate() {
+        const ScenarioRequest typed
+            = edited(ScenarioRequest(example("first-run")), "training.learning_rate=0.5");
+        const Scenario deep = typed.withArchitecture(ArchitectureKind::Pipeline).adapted().scenario;
+        QCOMPARE(deep.model.layers.size(), std::size_t{9});
+        QCOMPARE(deep.training.learningRate, 0.5);
+    }
+
     void everyExampleRunsUnderEveryArchitecture() {
         for (const BuiltInScenario& builtIn : builtInScenarios())
             for (const Architecture& row : catalog()) {

@@ -144,6 +144,16 @@ class TypedValues(Routes):
             {"ringside_sweep": 1, "scenario": scenario, "vary": {"optimizer": ["sgd", "adam"]}}))
         self.assertEqual([one["training"]["learning_rate"] for one in self.swept("sweep.json")], [0.1, 0.001])
 
+    def test_the_microbatches_of_a_transformer_follow_a_typed_batch(self):
+        for name, batch, count in (("gpt-2-transformer", 64, 16), ("llama-3-8b", 8, 8)):
+            done = self.cli(f"scenario show {name} --architecture pipeline --set batch={batch}")
+            shown = json.loads(done.stdout)
+            self.assertEqual((shown["training"]["batch"], shown["architecture"]["microbatches"]), (batch, count))
+
+    def test_an_adjusted_rate_names_the_optimizer(self):
+        self.assertIn("0.001. The learning rate must suit the optimizer",
+                      self.cli("scenario show first-run --set optimizer=adam --architecture pipeline").stderr)
+
     def test_setting_the_kind_never_replaces_layers_or_racks(self):
         for base, kind in (("first-run", "pipeline"), ("first-run", "hierarchical"), ("two-racks", "ps"),
                            ("resnet-50", "p2p")):

@@ -6,6 +6,7 @@ For each reader N, the archive has the table reader-N.csv, a run and a scenario 
 of readers 1 to 3 have fewer inputs today. reader-1-same-shape is a run of reader 1 on the table of reader 4.
 """
 import contextlib
+import csv
 import json
 import os
 import sqlite3
@@ -70,6 +71,26 @@ class StoredTables(unittest.TestCase):
         self.write_scenario(2, "saved.json")
         done = self.cli("sweep saved.json --simulate --train --vary workers=2,4 --repeat 1 --out new")
         self.assertIn("model.layers is now [2,16,2]", done.stderr)
+
+    def test_a_closed_sweep_is_repeated_as_its_refusal_says(self) -> None:
+        self.assertIn("sweep-2/sweep.json", self.cli("sweep --resume --repeat 2 --out sweep-2", 2).stderr)
+        self.assertIn("model.layers is now [2,16,2]", self.cli("sweep sweep-2/sweep.json --out again").stderr)
+
+    def test_a_sweeps_prediction_has_the_size_of_its_table(self) -> None:
+        Path("reader-4.csv").unlink()
+        self.cli("export sweep-4 --to chart.csv")
+        with open("chart.csv", newline="", encoding="utf-8-sig") as file:
+            rows = list(csv.reader(file))[1:]
+        times = {kind: [float(row[2]) for row in rows if ("predicted" in row[0]) == kind] for kind in (True, False)}
+        self.assertAlmostEqual(times[True][0] / times[False][0], 1, delta=0.01)
+
+    def test_adam_gets_a_rate_that_suits_a_table(self) -> None:
+        adam = self.result("simulate reader-4.csv --train --set optimizer=adam")["evaluations"][-1]["test_loss"]
+        self.assertLess(adam, 2 * self.result("simulate reader-4.csv --train")["evaluations"][-1]["test_loss"])
+
+    def test_utf16_without_a_mark_names_the_remedy(self) -> None:
+        Path("ru.csv").write_text("вес,сорт\n" + "1,груша\n2,слива\n" * 9, encoding="utf-16-le")
+        self.assertIn("UTF-16LE", self.cli("simulate ru.csv", 3).stderr)
 
     def test_reader_1_had_the_label_last(self) -> None:
         self.assertEqual(self.result("simulate reader-1.csv")["data"]["label"]["name"], "label")

@@ -7,6 +7,7 @@
 #include "engine/record/overview_reader.h"
 #include "engine/results/training_target.h"
 #include "engine/scenario/architectures.h"
+#include "engine/scenario/sample_count.h"
 #include "engine/sweep/sweep_figure.h"
 #include "engine/sweep/sweep_time.h"
 
@@ -14,6 +15,7 @@
 #include <QFileInfo>
 
 #include <algorithm>
+#include <cmath>
 
 namespace ringside {
 
@@ -62,11 +64,24 @@ std::string textInFolder(const QString& folder, const char* name) {
     return fileText(QDir(folder).filePath(QLatin1String(name)).toStdString(), longest);
 }
 
+/// The model needs the size of the user's data, which may be missing by now.
+void averageRows(SweepResults& results) {
+    results.means = sweepMeans(results.plan, results.rows);
+    for (const auto& [number, row] : results.rows) {
+        const double samples = std::atof(results.cell(row, "whole_epoch_s").c_str())
+            * std::atof(results.cell(row, "samples_per_s").c_str());
+        const std::size_t place = std::size_t(number - 1) % placesOf(results.plan);
+        if (const Scenario* scenario = results.scenarioOf(valuesAt(results.plan, place)); scenario
+            && (isSynchronous(scenario->architecture.kind) || !heardSampleCount(*scenario)))
+            rememberSampleCount(scenario->data, std::llround(samples));
+    }
+}
+
 SweepResults readSweepFolder(const QString& folder, bool readRunFiles) {
     SweepResults found;
     found.setPlan(storedSweepFromText(textInFolder(folder, "sweep.json")));
     found.rows = sweepRows(folder.toStdString(), found.plan, &found.fault, readRunFiles);
-    found.means = sweepMeans(found.plan, found.rows);
+    averageRows(found);
     if (QDir(folder).exists(QLatin1String(notesName)))
         found.notes = QString::fromStdString(textInFolder(folder, notesName));
     return found;
@@ -109,7 +124,7 @@ SweepResults sweepResultsOfFigure(const std::string& path) {
     SweepResults found;
     found.setPlan(kept.plan);
     found.rows = kept.rows;
-    found.means = sweepMeans(kept.plan, kept.rows);
+    averageRows(found);
     found.model = std::make_shared<const SweepModel>(sweepModel(kept.plan));
     return found;
 }

@@ -12,9 +12,13 @@ namespace {
 
 constexpr double usualSgdRate = 0.1;
 
-/// Adam moves a weight by about its rate per step, and the hyperplane's weights are large.
+/// Adam moves a weight by about its rate per step. With few inputs, weights must grow larger, and
+/// the hyperplane's are the largest.
 double usualAdamRate(const Scenario& scenario) {
-    return scenario.data.source == DataSource::Hyperplane ? 0.03 : 0.001;
+    const DataSource source = scenario.data.source;
+    if (source == DataSource::Hyperplane)
+        return 0.03;
+    return source == DataSource::Csv || source == DataSource::Spiral ? 0.01 : 0.001;
 }
 
 /// Momentum m multiplies the effective step by 1 / (1 - m). A threefold step remains stable.

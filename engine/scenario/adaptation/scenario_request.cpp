@@ -370,10 +370,17 @@ ScenarioRequest ScenarioRequest::withArchitecture(
         cluster.racks = m_origin.cluster.racks;
         cluster.betweenRacks = m_origin.cluster.betweenRacks;
     }
+    PathSet typed = fixed;
+    for (const char* path : {"model.activation", "model.init", "training.learning_rate"})
+        if (isEdited(path))
+            typed.insert(path);
+    if (!fixed.contains("training.learning_rate") // or did it only follow the optimizer?
+        && next.training.learningRate == usualLearningRate(next, m_origin))
+        typed.erase("training.learning_rate");
     // A loaded scenario suits its own architecture.
     if (kind != m_origin.architecture.kind || next.model != m_origin.model
         || !haveSameRacks(next, m_origin))
-        next = withRequirements(next, kind, fixed).scenario;
+        next = withRequirements(next, kind, typed).scenario;
     ScenarioRequest request = withValues(next, {});
     request.m_architecture = kind;
     return request;

@@ -155,7 +155,10 @@ Scenario withForkSettings(const Scenario& parent, TypedEdit edit) {
 
 Adaptation adaptationAgainst(const Scenario& literal, const ScenarioRequest& request) {
     Adaptation result = request.adapted();
-    std::vector<Adjustment> known = withRequirements(literal, request.architecture()).adjustments;
+    const Adaptation required = withRequirements(literal, request.architecture());
+    std::vector<Adjustment> known = required.adjustments;
+    if (required.scenario.training.learningRate != result.scenario.training.learningRate)
+        std::erase_if(known, [](const Adjustment& other) { return other.path == typedRate; });
     known.insert(known.end(), result.adjustments.begin(), result.adjustments.end());
     PathSet changed = changedPaths(literal, result.scenario);
     changed.erase(typedKind);

@@ -228,7 +228,7 @@ inline constexpr auto fieldTable<TrainingSettings> = std::tuple{
         .affects(Effect::Both),
     Field{"learning_rate", &TrainingSettings::learningRate, "Learning rate",
         "Step size of the optimizer, applied to the mean gradient. If omitted, it suits the "
-        "optimizer: 0.03 with momentum 0.9, and 0.001 with Adam.",
+        "optimizer: 0.03 with momentum 0.9, and 0.001 with Adam on images.",
         positive(1000)},
     Field{"learning_rate_scaling", &TrainingSettings::learningRateScaling, "Learning rate scaling",
         "With auto, a gradient has the same weight under every architecture. Linear multiplies the "

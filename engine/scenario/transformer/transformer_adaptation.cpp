@@ -56,8 +56,12 @@ void keepSamplesPerStep(AdaptationDraft& draft) {
     draft.set("training.batch", scenario.training.batch, wanted.training.batch, reason);
     draft.set("training.accumulation_steps", scenario.training.accumulationSteps,
         wanted.training.accumulationSteps, reason);
-    draft.set("architecture.microbatches", scenario.architecture.microbatches,
-        wanted.architecture.microbatches, reason);
+    if (const int batch = scenario.training.batch; batch == wanted.training.batch)
+        draft.set("architecture.microbatches", scenario.architecture.microbatches,
+            wanted.architecture.microbatches, reason);
+    else if (hasFeature(draft.kind(), HasStages)) // the user's batch stays
+        draft.set("architecture.microbatches", scenario.architecture.microbatches,
+            largestDivisor(batch, wanted.architecture.microbatches), AdaptationReason::Split);
     draft.noteIf(
         globalBatch(scenario) != draft.wantedGlobalBatch(), AdaptationReason::OtherGlobalBatch);
 }
