@@ -6914,6 +6914,22 @@
         <source>Line %1 is not %2 text. Save the file as UTF-8, or set data.encoding, for example to Windows-1250 (Polish), Windows-1251 (Russian), CP932 (Japanese), GBK (Chinese) or UTF-16LE.</source>
         <translation>Zeile %1 ist kein Text in %2. Speichern Sie die Datei als UTF-8 oder setzen Sie die Textkodierung (data.encoding), etwa auf Windows-1250 (Polnisch), Windows-1251 (Russisch), CP932 (Japanisch), GBK (Chinesisch) oder UTF-16LE.</translation>
     </message>
+    <message>
+        <source>run %1 (%2) took %3 under the rules that recorded it, and takes %4 today</source>
+        <translation>Lauf %1 (%2) nach den Regeln seiner Aufzeichnung %3 dauerte und heute %4 dauert</translation>
+    </message>
+    <message>
+        <source>The sweep in %1 cannot be extended, because %2. It still opens and exports.</source>
+        <translation>Der Sweep in %1 lässt sich nicht erweitern, weil %2. Er lässt sich weiterhin öffnen und exportieren.</translation>
+    </message>
+    <message>
+        <source>its table was read by other rules</source>
+        <translation>seine Tabelle nach anderen Regeln gelesen wurde</translation>
+    </message>
+    <message>
+        <source>its steps did not wait for their messages to leave</source>
+        <translation>seine Schritte nicht auf das Absenden ihrer Nachrichten gewartet haben</translation>
+    </message>
 </context>
 <context>
     <name>EpochTimeFigure</name>

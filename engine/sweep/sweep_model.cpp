@@ -87,7 +87,8 @@ ModelCurve curveOf(
         const auto& printed = estimate.formula.printed;
         const double published = printed ? printed->epochSeconds * estimate.wholeFactor : 0;
         curve.points.push_back({workers, estimate.wholeEpochSeconds(), estimate.samplesPerSecond,
-            published, published > 0 ? static_cast<double>(samples) / published : 0});
+            published, published > 0 ? static_cast<double>(samples) / published : 0,
+            estimate.epoch.epochSeconds});
         curve.simulated = curve.simulated || estimate.source == EstimateSource::Simulation;
     }
     return curve;

@@ -15,6 +15,7 @@ struct ModelCurve {
         double samplesPerSecond = 0;
         /// By the equation of arXiv 1909.02061; 0 if there is none.
         double publishedEpochSeconds = 0, publishedSamplesPerSecond = 0;
+        double modelEpochSeconds = 0; ///< what a run would record as model_epoch_s
     };
     std::vector<Point> points; ///< by workers
     bool simulated = false; ///< no formula covers some of the points

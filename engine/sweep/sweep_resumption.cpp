@@ -34,7 +34,7 @@ bool isRunOfVersion(const std::string& file, std::string_view version) {
 }
 
 /// Empty if the simulation gives the row's time, or cannot tell.
-std::string changedTimeText(
+Phrase changedTimeText(
     const SweepPlan& plan, const SweepPoint& point, const std::vector<std::string>& row) {
     constexpr double tolerance = 1e-6;
     const std::vector<std::string> columns = sweepColumns(plan);
@@ -48,10 +48,11 @@ std::string changedTimeText(
         return {};
     const double stored = std::strtod(cell("cluster_s").c_str(), nullptr);
     const double today = simulate(scenario, {.causes = false}).end.cluster.seconds();
-    return std::abs(today - stored) <= tolerance * stored ? ""
-                                                          : "run " + std::to_string(point.number)
-            + " (" + settingsText(plan, point.values) + ") took " + timeText(stored)
-            + " under the rules that recorded it, and takes " + timeText(today) + " today";
+    if (std::abs(today - stored) <= tolerance * stored)
+        return {};
+    return phrase("run %1 (%2) took %3 under the rules that recorded it, and takes %4 today",
+        {point.number, settingsText(plan, point.values), {timeText(stored), Phrase::Kind::Number},
+            {timeText(today), Phrase::Kind::Number}});
 }
 
 } // namespace
@@ -75,17 +76,18 @@ void requireSameRules(const std::string& folder, const SweepPlan& plan,
     const auto hasRow = [&](const SweepPoint& point) { return rows.contains(point.number); };
     if (rows.empty() || std::ranges::all_of(points, hasRow))
         return;
-    std::string reason = plan.whyClosed;
+    Phrase reason = Phrase::composite(plan.whyClosed, {});
     for (const SweepPoint& point : points)
         if (reason.empty() && point.repeat == 1 && hasRow(point)
             && !isRunOfVersion(std::filesystem::path(folder) / point.file, version))
             reason = changedTimeText(plan, point, rows.at(point.number));
     if (!reason.empty())
         throw ScenarioError("",
-            "The sweep in " + folder + " cannot be extended, because " + reason
-                + ". It still opens and exports. To repeat it with today's rules, pass "
-                + (std::filesystem::path(folder) / "sweep.json").string()
-                + " as the scenario, with another folder for --out.");
+            phrase("The sweep in %1 cannot be extended, because %2. It still opens and exports.",
+                {folder, reason})
+                + cliOnly(" To repeat it with today's rules, pass "
+                    + (std::filesystem::path(folder) / "sweep.json").string()
+                    + " as the scenario, with another folder for --out."));
 }
 
 } // namespace ringside

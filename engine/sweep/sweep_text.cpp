@@ -126,9 +126,9 @@ void migrateStoredSweep(SweepPlan& plan, const json& scenario) {
             = scenario.value(json::json_pointer("/architecture/piece_bytes"), 32768.0);
     if (plan.base.data.source == DataSource::Csv
         && scenario.value(json::json_pointer("/data/reader"), json(1)) != lastTableReader)
-        plan.whyClosed = "its table was read by other rules";
+        plan.whyClosed = translatable("its table was read by other rules");
     if (plan.shapesLinks && !scenario.contains("unawaited_sends"))
-        plan.whyClosed = "its steps did not wait for their messages to leave";
+        plan.whyClosed = translatable("its steps did not wait for their messages to leave");
 }
 
 } // namespace

@@ -230,6 +230,8 @@ class CompatibilityTest(unittest.TestCase):
             cells = {cell for line in exported(sweep, "chart:study") for cell in line}
             for row in sweep_rows(sweep):
                 self.assertIn(row["whole_epoch_s"], cells, name)
+            if name == "unawaited":  # its runs recorded another prediction than today's
+                self.assertEqual([cell for cell in cells if "predicted" in cell], [])
         for figure in (old / "figure.svg", old / "figure-unawaited.svg"):
             cli("export", figure, "--to", self.work / "again.csv")
             self.assertEqual(csv_lines(self.work / "again.csv")[1:], redrawn(figure.with_suffix(".csv")))

@@ -365,7 +365,22 @@ private:
             return nullptr;
         const auto curve
             = m_results.model->find(modelKey(m_results.plan, line.points.front()->values));
-        return curve == m_results.model->end() ? nullptr : &curve->second;
+        return curve == m_results.model->end() || hasOtherModel(line, curve->second)
+            ? nullptr
+            : &curve->second;
+    }
+
+    /// Whether the runs recorded another prediction, so that the curve would not describe them.
+    bool hasOtherModel(const SweepLine& line, const ModelCurve& curve) const {
+        constexpr double tolerance = 0.01;
+        return !m_results.plan.shapesLinks && !showsPublishedEquations(m_results.plan)
+            && std::ranges::any_of(line.points, [&](const SweepMean* mean) {
+                   const auto point = std::ranges::find(curve.points,
+                       std::atoi(mean->values[m_along].c_str()), &ModelCurve::Point::workers);
+                   return mean->deterministicTiming && point != curve.points.end()
+                       && std::abs(mean->meanOf("model_epoch_s") / point->modelEpochSeconds - 1)
+                       > tolerance;
+               });
     }
 
     /// An equation's epoch time at each run, along a field for which there is no model curve.

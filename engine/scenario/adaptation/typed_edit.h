@@ -10,7 +10,7 @@ struct TypedEdit {
     std::vector<std::string> settings; ///< PATH=VALUE
     std::optional<ArchitectureKind> architecture; ///< instead of a setting architecture.kind
     /// Fields that keep their present value unless the result would be invalid.
-    PathSet kept = {};
+    PathSet kept;
     /// For points of a curve: the racks follow neither the workers nor the architecture.
     bool keepsRacks = false;
 };

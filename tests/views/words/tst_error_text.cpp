@@ -79,7 +79,8 @@ private slots:
         const WindowTexts german("de");
         const ScenarioError error(m_errors);
         const auto received = errorFromJson(errorToJson(error));
-        QVERIFY(received);
+        if (!received)
+            QFAIL("The error was not read back.");
         QCOMPARE(received->what(), error.what());
         QCOMPARE(errorText(*received), errorText(error));
         QVERIFY(!errorFromJson(R"({"ringside_errors":[1]})"));
