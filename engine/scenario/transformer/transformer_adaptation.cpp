@@ -56,12 +56,10 @@ void keepSamplesPerStep(AdaptationDraft& draft) {
     draft.set("training.batch", scenario.training.batch, wanted.training.batch, reason);
     draft.set("training.accumulation_steps", scenario.training.accumulationSteps,
         wanted.training.accumulationSteps, reason);
-    if (const int batch = scenario.training.batch; batch == wanted.training.batch)
+    if (hasFeature(draft.kind(), HasStages)) // they must also divide a batch that the user typed
         draft.set("architecture.microbatches", scenario.architecture.microbatches,
-            wanted.architecture.microbatches, reason);
-    else if (hasFeature(draft.kind(), HasStages)) // the user's batch stays
-        draft.set("architecture.microbatches", scenario.architecture.microbatches,
-            largestDivisor(batch, wanted.architecture.microbatches), AdaptationReason::Split);
+            largestDivisor(scenario.training.batch, wanted.architecture.microbatches),
+            draft.isFixed("training.batch") ? AdaptationReason::Split : reason);
     draft.noteIf(
         globalBatch(scenario) != draft.wantedGlobalBatch(), AdaptationReason::OtherGlobalBatch);
 }

@@ -56,10 +56,13 @@ ProgressLines linesOfAnswer(
         return {modelSecondsOfRun(store, progress)};
     if (!answer.own.value)
         return {};
+    // After a fault, the headline has the run's own time.
+    const std::optional<double> own
+        = progress.hasFault() ? modelSecondsOfRun(store, progress) : answer.own.value;
     if (answer.baseline && answer.isReproduced()
         && baselineLineInput(progress, setup, answer.baseline->scenario))
-        return {answer.own.value, answer.baseline->value, answer.baseline->scenario};
-    return {answer.own.value};
+        return {own, answer.baseline->value, answer.baseline->scenario};
+    return {own};
 }
 
 QString EpochLine::timeText() const {
