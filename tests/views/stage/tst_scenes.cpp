@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The geometry of every architecture's animation, and what its scenes claim about a run.
 #include "engine/catalog/catalog.h"
+#include "engine/scenario/schema/scenario_json.h"
 #include "tests/support/adapted.h"
 #include "tests/support/numbers.h"
 #include "tests/views/session/recorded_run.h"
