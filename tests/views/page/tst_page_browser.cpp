@@ -13,6 +13,7 @@
 #include "views/stage/stage_view.h"
 
 #include <QJsonArray>
+#include <QJsonDocument>
 #include <QTemporaryDir>
 #include <QTest>
 

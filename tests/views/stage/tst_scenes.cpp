@@ -10,6 +10,7 @@
 #include "views/portable/page/page_run.h"
 #include "views/portable/scene/block_spans.h"
 #include "views/portable/scene/exchange_plan.h"
+#include "views/portable/stage/stage_captions.h"
 #include "views/stage/stage_painter.h"
 #include "views/theme/window_style.h"
 
@@ -419,6 +420,4 @@ private slots:
 };
 
 QTEST_MAIN(ScenesTest)
-#include "engine/scenario/schema/scenario_json.h"
 #include "tst_scenes.moc"
-#include "views/portable/stage/stage_captions.h"
