@@ -11,7 +11,7 @@ using namespace ringside;
 
 namespace {
 
-constexpr double computeSeconds = 0.02, bandwidthBits = 2e8;
+constexpr double unslowedSeconds = 0.02, bandwidthBits = 2e8;
 constexpr Step steps = 50;
 
 Scenario scenarioFor(ArchitectureKind kind, int workers, double factor, Rank slow) {
@@ -23,7 +23,7 @@ Scenario scenarioFor(ArchitectureKind kind, int workers, double factor, Rank slo
     scenario.cluster.bandwidthBitsPerS = bandwidthBits;
     scenario.cluster.latencyS = 1e-4;
     scenario.cluster.segmentBytes = 8192;
-    scenario.cluster.compute = {.kind = ComputeKind::Fixed, .seconds = computeSeconds};
+    scenario.cluster.compute = {.kind = ComputeKind::Fixed, .seconds = unslowedSeconds};
     if (factor > 1)
         scenario.cluster.stragglers
             = {{.kind = StragglerKind::Fixed, .worker = slow, .factor = factor}};
@@ -41,7 +41,7 @@ double simulated(const Scenario& scenario) {
 double predicted(const Scenario& scenario) {
     const std::int64_t samples = totalSteps(scenario, 0) * globalBatch(scenario); // one epoch
     return theory::predict(
-        scenario.architecture.kind, theory::constantsOf(scenario, samples, computeSeconds))
+        scenario.architecture.kind, theory::constantsOf(scenario, samples, unslowedSeconds))
         .corrected.epochSeconds;
 }
 
@@ -112,7 +112,7 @@ private slots:
     void saysWhatItAssumes() {
         const auto notes = [](Scenario scenario) {
             const ArchitectureKind kind = scenario.architecture.kind;
-            return theory::predict(kind, theory::constantsOf(scenario, 0, computeSeconds))
+            return theory::predict(kind, theory::constantsOf(scenario, 0, unslowedSeconds))
                 .notes.size();
         };
         for (const ArchitectureKind kind : {ArchitectureKind::Ring, ArchitectureKind::Ps,
