@@ -7,6 +7,7 @@
 #include "engine/scenario/adaptation/typed_edit.h"
 #include "engine/scenario/architectures.h"
 #include "engine/scenario/code/python_code.h"
+#include "engine/scenario/partition/parallel_grid.h"
 #include "engine/scenario/schema/scenario_json.h"
 #include "engine/scenario/transformer/transformer.h"
 #include "engine/scenario/transformer/transformer_memory.h"
@@ -69,13 +70,27 @@ ScenarioRequest withSettingUndone(
         : chosen.withEdit(current, other);
 }
 
+/// Interleaving needs a multiple of the stages as micro-batches. The other schedule gets the same
+/// number, or their effect would count as that of the schedule.
+ScenarioRequest withMicrobatchesOf(const Scenario& current, const ScenarioRequest& before) {
+    const Scenario other = before.adapted().scenario;
+    Scenario wanted = other;
+    wanted.architecture.microbatches = current.architecture.microbatches;
+    if (other.architecture.schedule == current.architecture.schedule || wanted == other
+        || other.training.batch != current.training.batch)
+        return before;
+    const ScenarioRequest equal = before.withEdit(other, wanted);
+    const Adaptation adapted = equal.adapted();
+    return adapted.errors.empty() && haveSameSettings(adapted.scenario, wanted) ? equal : before;
+}
+
 std::optional<ScenarioRequest> withChoiceUndone(
     const ScenarioRequest& before, const ScenarioRequest& chosen, const Scenario& current) {
     if (before.architecture() != chosen.architecture())
         return rivalRequest(before.architecture(), chosen, current);
     const int workers = before.scenario().cluster.workers;
     if (workers == chosen.scenario().cluster.workers)
-        return withSettingUndone(before, chosen, current);
+        return withMicrobatchesOf(current, withSettingUndone(before, chosen, current));
     const ScenarioRequest undone = chosen.settled().withWorkers(workers);
     const Scenario other = undone.adapted().scenario;
     if (!haveSameRacks(other, current))
@@ -111,6 +126,12 @@ std::optional<Baseline> baselineOf(
             if (lost.contains(path) && !differing.contains(path))
                 name += QStringLiteral(", ") + settingText(path, other, NameStyle::Brief);
     }
+    if (own.architecture.kind == other.architecture.kind && supports(own, Capability::Training)
+        && gridOf(own).schedule == PipelineSchedule::Interleaved
+        && gridOf(other).schedule != PipelineSchedule::Interleaved
+        && gridOf(own).microbatches == gridOf(other).microbatches) // see withMicrobatchesOf()
+        name += QStringLiteral(", ")
+            + settingText("architecture.microbatches", other, NameStyle::Brief);
     return Baseline{*request, other, name};
 }
 

@@ -12,7 +12,6 @@
 #include "engine/words/number_text.h"
 
 #include <QCoreApplication>
-#include <QLocale>
 
 #include <algorithm>
 #include <cmath>
@@ -53,18 +52,14 @@ private:
     static double timePerSample(const StepProfile& side) {
         return side.seconds / static_cast<double>(globalBatch(side.scenario));
     }
-    static QString numberText(double value) {
-        return value >= 100 ? countText(std::llround(value)) : QLocale().toString(value, 'g', 3);
-    }
     const ArchitectureSettings& settings() const { return m_own.scenario.architecture; }
     const ArchitectureSettings& otherSettings() const { return m_other.scenario.architecture; }
-    bool isLink() const { return m_main == StepPart::Latency || m_main == StepPart::Transfer; }
 
     template <typename Value>
     DecidingComparison ifItExplains(
         const QString& quantity, Value valueOf, QString (*text)(double)) const {
         const double own = valueOf(m_own), other = valueOf(m_other);
-        const bool explains = std::abs(own - other) > 0.02 * std::max(own, other)
+        const bool explains = differNotably(own, other)
             && (own - other) * (timePerSample(m_own) - timePerSample(m_other)) > 0;
         return explains ? DecidingComparison{quantity, text(other), text(own)}
                         : DecidingComparison();
@@ -101,7 +96,7 @@ private:
         if (!isTimedPerStep(m_own.scenario))
             return ifItExplains(
                 tr("Steps per epoch"), [](const StepProfile& side) { return side.stepsPerEpoch; },
-                numberText);
+                threeDigits);
         const int own = m_own.scenario.cluster.workers, other = m_other.scenario.cluster.workers;
         return (own - other) * (timePerSample(m_own) - timePerSample(m_other)) < 0
             ? DecidingComparison{tr("GPUs"), countText(other), countText(own)}
@@ -171,8 +166,9 @@ private:
         const auto count = [steps](const StepProfile& side) {
             return 1.0 * steps / localStepCount(side.scenario.architecture);
         };
-        return isLink() ? ifItExplains(tr("Allreduces in %1 steps").arg(steps), count, numberText)
-                        : DecidingComparison();
+        return isLink(m_main)
+            ? ifItExplains(tr("Allreduces in %1 steps").arg(steps), count, threeDigits)
+            : DecidingComparison();
     }
 
     DecidingComparison hops() const {
@@ -185,7 +181,7 @@ private:
         DecidingComparison found = ifItExplains(
             hasOneLatency ? tr("Hops per step, of %1 each").arg(durationText(own.latencyS))
                           : tr("Hops per step"),
-            [](const StepProfile& side) { return side.hops; }, numberText);
+            [](const StepProfile& side) { return side.hops; }, threeDigits);
         if (!found.isEmpty())
             found.baseline = (m_other.hops == 1 ? tr("%1 hop") : tr("%1 hops")).arg(found.baseline);
         return found;
@@ -218,7 +214,7 @@ private:
             = [this](auto holds) { return holds(m_own.scenario) || holds(m_other.scenario); };
         if (m_main == StepPart::Stragglers) // it also hides a part of the communication
             return {};
-        if (isLink() && either([](const Scenario& one) {
+        if (isLink(m_main) && either([](const Scenario& one) {
                 return one.architecture.overlap != Overlap::None || one.cluster.jitterS > 0
                     || one.cluster.loss > 0;
             }))

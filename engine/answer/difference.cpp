@@ -14,7 +14,6 @@
 #include "engine/words/number_text.h"
 
 #include <QCoreApplication>
-#include <QLocale>
 #include <QStringList>
 
 #include <algorithm>
@@ -24,14 +23,6 @@
 namespace ringside {
 
 namespace {
-
-QString threeDigits(double value) {
-    return value >= 100 ? countText(std::llround(value)) : QLocale().toString(value, 'g', 3);
-}
-
-bool differNotably(double one, double other) {
-    return std::abs(one - other) > 0.02 * std::max(one, other);
-}
 
 bool hasSlowWorkers(const Scenario& scenario) {
     return withoutStragglers(scenario) != scenario;
@@ -60,10 +51,6 @@ bool isLossy(const Scenario& scenario) {
 /// apart.
 bool differInLoss(const Scenario& own, const Scenario& other) {
     return own.cluster.jitterS != other.cluster.jitterS || own.cluster.loss != other.cluster.loss;
-}
-
-bool isLink(StepPart part) {
-    return part == StepPart::Latency || part == StepPart::Transfer;
 }
 
 /// Whether `own` becomes `other` by taking over the setting at `path`.

@@ -7,7 +7,9 @@
 #include "engine/scenario/cluster/stragglers.h"
 #include "engine/scenario/cluster/topology.h"
 #include "engine/scenario/workload.h"
+#include "engine/words/number_text.h"
 
+#include <QLocale>
 #include <algorithm>
 #include <bit>
 #include <cmath>
@@ -103,6 +105,18 @@ double bytesLeavingRack(const Scenario& scenario, double sentBytes) {
 }
 
 } // namespace
+
+QString threeDigits(double value) {
+    return value >= 100 ? countText(std::llround(value)) : QLocale().toString(value, 'g', 3);
+}
+
+bool differNotably(double one, double other) {
+    return std::abs(one - other) > 0.02 * std::max(one, other);
+}
+
+bool isLink(StepPart part) {
+    return part == StepPart::Latency || part == StepPart::Transfer;
+}
 
 /// The slope of the formula where latency dominates.
 double hopsInARow(ModelInput input) {

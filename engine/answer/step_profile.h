@@ -21,6 +21,11 @@ enum class StepPart : std::uint8_t {
     Stragglers
 };
 
+bool isLink(StepPart);
+bool differNotably(double one, double other);
+/// For counts that may have a fraction.
+QString threeDigits(double value);
+
 /// The latencies in a row of one step, without overlap. 0 for a pipeline or a transformer.
 double hopsInARow(ModelInput);
 

@@ -107,11 +107,15 @@ public:
     void step(const StepEvent& /*event*/) override { }
     void snapshot(const Snapshot& /*part*/) override { }
     const NodeTrace& of(Rank worker) const { return m_workers[static_cast<std::size_t>(worker)]; }
+    /// Racks that differ only by the odd values of their chunks give their mean, as the formula
+    /// does.
     double mostLeavingOneRack() const {
-        double most = 0;
-        for (const auto& [rack, bytes] : m_leaving)
+        double most = 0, mean = 0;
+        for (const auto& [rack, bytes] : m_leaving) {
             most = std::max(most, bytes);
-        return most;
+            mean += bytes / static_cast<double>(m_leaving.size());
+        }
+        return most < 1.001 * mean ? mean : most;
     }
 
 private:

@@ -78,7 +78,7 @@ Prediction predict(ArchitectureKind kind, const Constants& constants) {
     Prediction prediction;
     prediction.architecture = kind;
     prediction.workers = constants.workers;
-    if (formulas.printed)
+    if (formulas.printed && constants.compressedBytes == 0) // the paper has no compression
         prediction.printed = formulas.printed(constants);
     prediction.corrected = formulas.corrected(constants);
     const double seconds = stepSeconds(kind, constants);

@@ -91,6 +91,14 @@ private slots:
         }
     }
 
+    void thePaperHasNoEquationForCompression() {
+        Constants c = published(4);
+        c.compressedBytes = c.modelBytes / 4;
+        for (const ArchitectureKind kind :
+            {ArchitectureKind::Ps, ArchitectureKind::P2p, ArchitectureKind::Ring})
+            QVERIFY(!predict(kind, c).printed);
+    }
+
     void termsAddUp() {
         for (const ArchitectureKind kind :
             {ArchitectureKind::Ps, ArchitectureKind::P2p, ArchitectureKind::Ring})

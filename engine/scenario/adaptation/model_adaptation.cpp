@@ -191,14 +191,16 @@ void chooseMicrobatches(AdaptationDraft& draft) {
     Scenario& scenario = draft.scenario();
     const ParallelGrid grid = gridOf(scenario);
     const int unit = grid.schedule == PipelineSchedule::Interleaved ? grid.stages : 1;
-    if (hasFeature(draft.original().architecture.kind, HasStages)
-        || scenario.training.batch % unit != 0)
+    int& count = scenario.architecture.microbatches;
+    const bool hadStages = hasFeature(draft.original().architecture.kind, HasStages);
+    if ((hadStages && count % unit == 0) || scenario.training.batch % unit != 0)
         return;
     // With fewer than the other schedules have, interleaving would seem to enlarge the bubble.
-    const int usual = closestDivisor(scenario.training.batch, 2 * grid.stages, maxCount);
-    draft.set("architecture.microbatches", scenario.architecture.microbatches,
+    const int usual
+        = hadStages ? count : closestDivisor(scenario.training.batch, 2 * grid.stages, maxCount);
+    draft.set("architecture.microbatches", count,
         unit * closestDivisor(scenario.training.batch / unit, (usual + unit - 1) / unit, maxCount),
-        AdaptationReason::Microbatches);
+        hadStages ? AdaptationReason::Split : AdaptationReason::Microbatches);
 }
 
 void adaptToSplit(AdaptationDraft& draft) {

@@ -72,6 +72,11 @@ TreePlace treePlace(int tree, Rank rank, int workers, int racks) {
     return found;
 }
 
+int treeLevel(int tree, Rank rank, int workers, int racks) {
+    const Rank parent = treePlace(tree, rank, workers, racks).parent;
+    return parent == noRank ? 0 : 1 + treeLevel(tree, parent, workers, racks);
+}
+
 int subtreeSize(int tree, Rank root, int workers, int racks) {
     int size = 1;
     for (const Rank child : treePlace(tree, root, workers, racks).children)

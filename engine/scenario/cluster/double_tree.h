@@ -18,6 +18,8 @@ struct TreePlace {
 /// A worker's position in tree 0 or 1. With several racks the trees connect the first worker of
 /// each rack, and the others form a chain below it, as NCCL's do within a node.
 TreePlace treePlace(int tree, Rank rank, int workers, int racks = 1);
+/// The hops from a worker to the root.
+int treeLevel(int tree, Rank rank, int workers, int racks = 1);
 /// Workers whose gradients pass there on their way up, the own one included.
 int subtreeSize(int tree, Rank root, int workers, int racks = 1);
 

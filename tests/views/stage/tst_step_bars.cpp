@@ -177,6 +177,48 @@ private slots:
         }
     }
 
+    void theBarsNumberTheirHopsAndNameAQueue() {
+        const auto textsOf = [](const StepBars& bars) {
+            QStringList texts;
+            for (const SceneShape& shape :
+                stepBarsScene(bars, {}, {0, 0, 480, 200}, 18).scene.shapes)
+                texts << shape.text;
+            return texts;
+        };
+        const QStringList hops = textsOf(barsOf(
+            choosing(start({"workers=8", "latency=5ms"}), ArchitectureKind::HalvingDoubling)));
+        QCOMPARE(hops.count("6"), 2);
+        QCOMPARE(hops.count("14"), 1);
+        const QStringList queue
+            = textsOf(barsOf(choosing(start({"workers=8"}), ArchitectureKind::Ring)));
+        QCOMPARE(queue.count("queue at the server"), 1);
+        QVERIFY(!queue.contains("1"));
+    }
+
+    void theBarsAndTheComparisonAgreeOnTheSlowLink() {
+        const ComparedSetup setup = choosing(start({}), ArchitectureKind::Hierarchical);
+        const SetupAnswer answer = makeAnswer(simulatedFacts(setup, true));
+        const QString bars = stepBarsDescription(barsOf(setup, answer));
+        for (const QString& bytes : {answer.deciding.baseline, answer.deciding.own})
+            QVERIFY2(bars.contains(u'(' + bytes + " leave a rack"), qPrintable(bytes + bars));
+    }
+
+    /// Narayanan et al. (2021): for the same micro-batches, v virtual stages divide the bubble by
+    /// v.
+    void interleavingIsComparedAtTheSameMicrobatches() {
+        const ComparedSetup plain = choosing(start({}), ArchitectureKind::Pipeline);
+        Scenario edited = plain.scenario;
+        edited.architecture.schedule = PipelineSchedule::Interleaved;
+        for (const ScenarioRequest& request : {plain.request, ScenarioRequest(plain.scenario)}) {
+            const ComparedSetup setup
+                = afterChoice(ComparedSetup(request), request.withEdit(plain.scenario, edited));
+            QCOMPARE(setup.scenario.architecture.microbatches, 20);
+            QCOMPARE(setup.baseline.value_or(Baseline()).scenario.architecture.microbatches, 20);
+            QVERIFY(makeAnswer(simulatedFacts(setup, true))
+                        .cause.contains("4.32 ms per step instead of 8.64 ms"));
+        }
+    }
+
     /// A worker at the slow link queues several chunks at once, but each is a hop.
     void aRingOverRacksKeepsItsHops() {
         const StepBars bars

@@ -342,6 +342,13 @@ QString treePhase(StageFrame& frame, const RoundSlice& slice, const SliceIndex& 
         return inBucket(bucket, index,
             first == second ? StageText::tr("both halves %1").arg(first)
                             : StageText::tr("first half %1, second half %2").arg(first, second));
+    if (down[0].started + down[1].started == 0) {
+        int depth = 0;
+        for (Rank rank = 0; rank < index.workers; ++rank)
+            depth = std::max(depth, treeLevel(0, rank, index.workers, index.racks));
+        if (depth > 1)
+            frame.sentence = StageText::tr("sums go %1 hops up each tree, then %1 down").arg(depth);
+    }
     return first == second
         ? StageText::tr("both gradient halves %1").arg(first)
         : StageText::tr("first half of the gradient %1, second half %2").arg(first, second);

@@ -53,7 +53,7 @@ private:
         const auto skipped = std::ranges::count_if(m_frame.nodes, [](const NodeFrame& node) {
             return !node.dead && node.contribution == Contribution::Skipped;
         });
-        if (begun() && everybodyTaken() && skipped > 0)
+        if (begun() && everybodyTaken() && skipped > 0 && trigger() != Trigger::Drawn)
             return {StageText::tr("%1 of %2 workers")
                         .arg(living() - static_cast<int>(skipped))
                         .arg(living()),

@@ -45,25 +45,30 @@ public:
         const double unused = std::max(0.0, m_plot.width() - width);
         m_plot = m_plot.adjusted(0, 0, -unused, 0);
         m_stored = m_stored.translated(-unused, 0);
+        m_showsSaving = m_baseline->bytes > 0 && room.width() - width > 7.5 * scene.textSize;
     }
 
     void draw() const {
         drawLabels();
+        explain();
         for (int row = 0; row < rows(); ++row) {
             const Rank rank = row * m_perRow;
             m_scene.box(laneOf(rank), Ink::Inactive);
+            drawLayers(rank);
             if (std::size_t(rank) >= m_input.slice.memory.size())
                 continue;
             drawPasses(rank, passSpans(m_input.slice.memory[std::size_t(rank)]));
-            drawStored(rank);
+            m_showsSaving ? drawSent(rank) : drawStored(rank);
         }
         if (m_baseline)
             drawBaseline(*m_baseline);
+        if (m_showsSaving)
+            drawSaving(*m_baseline);
         if (m_input.slice.empty())
             return;
         drawFollowedPath();
         const QRectF cursor(m_plot.left() - 1.5, m_plot.top() - 2, 3, m_plot.height() + 4);
-        m_scene.add({SceneShape::Kind::Box, Ink::Sending, cursor, m_step, 0,
+        m_scene.add({SceneShape::Kind::Box, Ink::Text, cursor, m_step, 0,
             cursor.translated(m_plot.width(), 0)});
         for (std::size_t i = 0; i < m_input.slice.messages.size(); ++i)
             drawMessage(i);
@@ -102,17 +107,69 @@ private:
                 spans.back().until = span.until;
             else
                 spans.push_back(span);
+        QStringList computing{SceneText::tr("computing")};
+        if (step.bytes > 0)
+            computing = QStringList{SceneText::tr("each computes all layers")} + computing;
         for (const StepPattern::Span& span : spans) {
             m_scene.box(part(span), inkOfState(span.state));
             if (span.state == NodeState::Compute)
-                m_scene.text(part(span), {SceneText::tr("computing")}, {Ink::OnComputing});
+                m_scene.text(part(span), computing, {Ink::OnComputing});
         }
         const auto send = std::ranges::find(spans, NodeState::Send, &StepPattern::Span::state);
         if (std::ranges::count(spans, NodeState::Send, &StepPattern::Span::state) == 1
             && step.bytes > 0)
             m_scene.text(part(*send),
-                {SceneText::tr("sending %1").arg(bytesText(step.bytes)), SceneText::tr("sending")},
+                {SceneText::tr("idle, sending %1 of gradients").arg(bytesText(step.bytes)),
+                    SceneText::tr("sending %1").arg(bytesText(step.bytes)),
+                    SceneText::tr("sending")},
                 {Ink::OnSending, 0, true});
+    }
+
+    /// An arrow from the end of the baseline's step back to the end of the schedule.
+    void drawSaving(const BaselineStep& step) const {
+        const double line = m_scene.lineHeight(), left = m_plot.right(), arm = 0.25 * line;
+        const double right = m_plot.left() + m_plot.width() * step.seconds / ownSeconds();
+        const double top = m_scene.area.top() + 2.35 * line, y = top + 0.4 * line;
+        m_scene.line({left, top, left, m_plot.bottom()}, Ink::Text, 1.5);
+        for (const QLineF& stroke : {QLineF(right - 1, top, right - 1, y), {right - 1, y, left, y},
+                 {left, y, left + 2 * arm, y - arm}, {left, y, left + 2 * arm, y + arm}})
+            m_scene.line(stroke, Ink::Text, 2);
+        m_scene.text({left + 2 * arm, y + 2, right - left - 2 * arm, line},
+            {SceneText::tr("%1 saved").arg(durationText(step.seconds - ownSeconds()))},
+            {Ink::Text, 0, true});
+    }
+
+    void drawSent(Rank rank) const {
+        double bytes = 0;
+        for (const MessageEvent& message : m_input.slice.messages)
+            if (message.from == rank && !info(message.kind).control)
+                bytes += static_cast<double>(message.bytes.value);
+        const QRectF lane = laneOf(rank);
+        const QRectF room(
+            QPointF(lane.right() + 8, lane.top()), QPointF(m_axis.right(), lane.bottom()));
+        const bool hasTwoLines = m_stageSize == 1 && room.height() >= 2 * m_scene.lineHeight();
+        const QRectF lines = centredOn(room.center(), {room.width(), 2 * m_scene.lineHeight()});
+        m_scene.text(hasTwoLines ? rowsOf(lines, 2, 0) : room,
+            {SceneText::tr("sends %1").arg(bytesText(bytes)), bytesText(bytes)},
+            {Ink::Sending, -1, true});
+        if (hasTwoLines)
+            m_scene.text(
+                rowsOf(lines, 2, 1), {SceneText::tr("of activations")}, {Ink::Sending, -1});
+    }
+
+    bool namesLayersAtCards() const {
+        return m_perRow == 1 && m_grid.stages > 1 && m_grid.virtualStages == 1
+            && !m_scene.isNarrow()
+            && m_plot.height() / rows() >= 2 * m_scene.textSize + 1.5 * m_scene.lineHeight();
+    }
+
+    void drawLayers(Rank rank) const {
+        if (!namesLayersAtCards())
+            return;
+        const QRectF card = m_scene.cards[std::size_t(rank)].rect;
+        const std::vector layers{ModelPartition(m_input.scenario).layersOf(rank / m_stageSize)};
+        m_scene.text({card.left(), card.bottom(), card.width() + 6, m_scene.lineHeight()},
+            {layerRangeText(layers), layerRangeText(layers, true)}, {Ink::Text, -1});
     }
 
     /// From each pass of the followed micro-batch to its next one on another stage.
@@ -159,7 +216,8 @@ private:
     }
 
     static Ink fillOf(NodeState state) {
-        return activityStyle(NodeFrame{.state = state}.activity()).fill;
+        return state == NodeState::Send ? Ink::Sending
+                                        : activityStyle(NodeFrame{.state = state}.activity()).fill;
     }
 
     /// The fill and the text of a pass.
@@ -176,7 +234,7 @@ private:
         const QRectF head(QPointF(m_plot.left(), top),
             QPointF(m_scene.area.right(), m_baseline ? top + m_scene.lineHeight() : m_plot.top()));
         const QString stored = SceneText::tr("stored"), throughput = throughputText(m_input);
-        const double width = estimatedWidth(stored, m_scene.textSize) + 4;
+        const double width = m_showsSaving ? 0 : estimatedWidth(stored, m_scene.textSize) + 4;
         const QString heading
             = m_grid.stages > 1 && m_grid.microbatches > 1 && !m_input.slice.empty()
             ? SceneText::tr("Micro-batch %1 of %2 goes down the layers and back up")
@@ -184,11 +242,11 @@ private:
                   .arg(m_grid.microbatches)
             : SceneText::tr("Micro-batches over the time of one step");
         const double free = head.right() - m_stored.right();
-        if (free > width)
+        if (!m_showsSaving && free > width)
             m_scene.text(
                 {m_stored.right() + 8, m_stored.top(), free - 8, m_stored.height() / rows()},
                 {SceneText::tr("micro-batches stored"), stored}, {.align = -1});
-        else
+        else if (!m_showsSaving)
             m_scene.text(head.adjusted(head.width() - width, 0, 0, 0), {stored}, {.align = 1});
         if (throughput.isEmpty())
             m_scene.text(
@@ -196,7 +254,9 @@ private:
         else
             m_scene.text(head.adjusted(m_scene.area.left() - head.left(), 0, -width, 0),
                 {throughput}, {Ink::Text, -1, true});
+    }
 
+    void explain() const {
         const bool defers = m_grid.schedule == PipelineSchedule::ZeroBubbleH1;
         std::vector kinds{PassKind::Forward, defers ? PassKind::InputGradient : PassKind::Backward};
         if (defers)
@@ -217,6 +277,8 @@ private:
             m_scene.captions << SceneText::tr(
                 "Underlined: every second virtual stage. Each one stores its own micro-batches.")
                              << SceneText::tr("Underlined: every second virtual stage.");
+        else if (namesLayersAtCards())
+            m_scene.captions << splitText(m_grid);
         else
             m_scene.captions << stageTexts(false) << stageTexts(true) << splitText(m_grid);
         for (Rank rank = 0; rank + m_stageSize < m_grid.workers() && m_stageSize == m_perRow;
@@ -355,6 +417,7 @@ private:
         : nullptr;
     QRectF m_axis, m_plot, m_stored; ///< the axis includes the baseline's longer step
     QSizeF m_tile;
+    bool m_showsSaving = false; ///< and the bytes sent, instead of the stored micro-batches
 };
 
 } // namespace

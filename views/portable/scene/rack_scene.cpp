@@ -109,26 +109,30 @@ private:
             QPointF(line.right(), m_scene.area.bottom())});
     }
 
-    /// Each way between two racks: one gradient, against 2 (w - 1) / w of them in a flat ring.
+    /// Each way between two racks: one gradient, against a chunk in each hop of a flat ring.
     void drawTraffic(const QRectF& room) const {
-        if (room.height() < 3 * m_line || m_input.context.hidesResults)
+        const double height = std::min(room.height(), 6 * m_line);
+        if (height < 4 * m_line || m_input.context.hidesResults)
             return;
-        const double gradient = gradientBytes(m_input.scenario);
-        const double ring = 2.0 * (m_workers - 1) / m_workers * gradient;
-        const QRectF lines(room.topLeft(), QSizeF(room.width(), 3 * m_line));
-        m_scene.text(rowsOf(lines, 3, 0),
-            {SceneText::tr("Crosses it per step, each way:"), SceneText::tr("Per step, each way:")},
-            {.align = -1});
-        const QStringList texts{
-            bytesText(gradient), SceneText::tr("%1 in a ring").arg(bytesText(ring))};
-        const double length = room.width() - estimatedWidth(texts.last(), m_scene.textSize) - 8;
-        for (int index = 0; index < 2; ++index) {
-            const QRectF row = rowsOf(lines, 3, index + 1);
-            const double width = std::max(0.0, length) * (index == 0 ? gradient / ring : 1);
-            m_scene.box({row.left(), row.top() + 3, width, row.height() - 6},
-                index == 0 ? Ink::Sending : Ink::Neutral);
-            m_scene.text(row.adjusted(width + 6, 0, 0, 0), {texts.value(index)},
-                {Ink::Text, -1, index == 0});
+        const int hops = 2 * (m_workers - 1);
+        const QRectF both(room.topLeft(), QSizeF(room.width(), height));
+        for (const bool isRing : {true, false}) {
+            const QRectF half = rowsOf(both, 2, isRing ? 0 : 1);
+            const int chunks = isRing ? hops : m_workers;
+            const QString bytes = bytesText(gradientBytes(m_input.scenario) * chunks / m_workers);
+            m_scene.text({half.topLeft(), QSizeF(half.width(), m_line)},
+                isRing ? QStringList{SceneText::tr("A ring crosses in all %1 hops").arg(hops),
+                    SceneText::tr("%1 in a ring").arg(bytes)}
+                       : QStringList{SceneText::tr("Each rack's sum crosses once"), bytes},
+                {Ink::Text, -1, !isRing});
+            const QRectF bar(
+                half.left(), half.top() + m_line, half.width(), 0.7 * (half.height() - m_line));
+            for (int chunk = 0; chunk < (isRing ? hops : 1); ++chunk)
+                m_scene.box(columnsOf(bar, hops, chunk, isRing ? 1 : chunks)
+                                .adjusted(0, 0, bar.width() > 6 * hops ? -2 : 0, 0),
+                    isRing ? Ink::Neutral : Ink::Sending);
+            if (!isRing)
+                m_scene.text(columnsOf(bar, hops, 0, chunks), {bytes}, {Ink::OnSending, 0, true});
         }
     }
 

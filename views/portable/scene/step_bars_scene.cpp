@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/portable/scene/step_bars_scene.h"
 
+#include "engine/answer/step_profile.h"
 #include "engine/scenario/architectures.h"
 #include "engine/scenario/cluster/stragglers.h"
 #include "engine/scenario/cluster/topology.h"
@@ -24,21 +25,30 @@ struct StepBarsText {
     Q_DECLARE_TR_FUNCTIONS(StepBars)
 };
 
-QString stepCountText(double count) {
-    return count >= 100 ? countText(std::llround(count)) : QLocale().toString(count, 'g', 3);
-}
-
 QStringList barTitles(const StepBars& bars) {
     const double other = bars[0].steps, own = bars[1].steps;
     if (own == 1 && other == 1)
         return {bars[1].isPrice ? StepBarsText::tr("The price: a longer step")
                                 : StepBarsText::tr("One step, to scale")};
-    const QString span = own == other ? StepBarsText::tr("%1 steps").arg(stepCountText(own))
+    const QString span = own == other ? StepBarsText::tr("%1 steps").arg(threeDigits(own))
                                       : (other == 1 ? StepBarsText::tr("%1 step against %2")
                                                     : StepBarsText::tr("%1 steps against %2"))
-                                            .arg(stepCountText(other), stepCountText(own));
+                                            .arg(threeDigits(other), threeDigits(own));
     return {StepBarsText::tr("The same samples, to scale: %1").arg(span),
         StepBarsText::tr("%1, to scale").arg(span), span};
+}
+
+bool isLatencyBound(const StepBar& bar) {
+    const ClusterSettings& cluster = bar.scenario.cluster;
+    return rackCount(cluster) == 1 && bar.hops * cluster.latencyS > 0.08 * bar.seconds;
+}
+
+/// Without a queue, the weights would return in the time that the gradient took.
+bool queuesAtServer(const StepBar& bar) {
+    return bar.hops > 0 && hasServers(bar.scenario.architecture.kind)
+        && slowerWorkers(bar.scenario).empty()
+        && (bar.pattern.waiting - 1.5 * bar.pattern.sending) * bar.seconds
+        > bar.hops * bar.scenario.cluster.latencyS;
 }
 
 /// What the bar's worker sends, from the longest wording to the shortest.
@@ -67,23 +77,19 @@ QStringList barNotes(const StepBar& bar) {
                                         : StepBarsText::tr("%1 hops").arg(countText(bar.hops));
     QStringList notes{QStringLiteral("%1; %2").arg(count, sent), count};
     const double latency = scenario.cluster.latencyS;
-    const bool isLatencyBound
-        = rackCount(scenario.cluster) == 1 && bar.hops * latency > 0.08 * bar.seconds;
-    // Without a queue, the weights would return in the time that the gradient took.
-    if (hasServers(scenario.architecture.kind) && slowerWorkers(scenario).empty()
-        && (pattern.waiting - 1.5 * pattern.sending) * bar.seconds > bar.hops * latency) {
+    if (queuesAtServer(bar)) {
         const QString bytes
             = bytesText(pattern.bytes * scenario.cluster.workers / serverCount(scenario));
         const QString carried = StepBarsText::tr("%1 queue at a server")
                                     .arg(bar.steps == 1 ? bytes
                                                         : QStringLiteral("%1 × %2").arg(
-                                                            stepCountText(bar.steps), bytes));
-        const QString hops = isLatencyBound
+                                                            threeDigits(bar.steps), bytes));
+        const QString hops = isLatencyBound(bar)
             ? StepBarsText::tr("%1 of %2").arg(count, durationText(latency))
             : count;
         notes = QStringList{
-            QStringLiteral("%1; %2").arg(hops, carried), isLatencyBound ? hops : carried};
-    } else if (isLatencyBound) {
+            QStringLiteral("%1; %2").arg(hops, carried), isLatencyBound(bar) ? hops : carried};
+    } else if (isLatencyBound(bar)) {
         notes
             = QStringList{StepBarsText::tr("%1 of %2; %3").arg(count, durationText(latency), sent)}
             + notes;
@@ -150,6 +156,42 @@ private:
                          QSizeF(widthOf(durationText(bar.seconds)), box.height())},
             {durationText(bar.seconds)}, {ink, -1, true});
         drawPattern(bar.pattern, box);
+        labelWaits(bar, box);
+    }
+
+    /// Names a server's queue, or numbers the hops if each has a wait of its own.
+    void labelWaits(const StepBar& bar, const QRectF& box) const {
+        std::vector<QRectF> waits;
+        for (const StepPattern::Span& span : bar.pattern.spans)
+            if (const QRectF part = partOfBar(box, span.from, span.until);
+                inkOfState(span.state) == Ink::Waiting && part.width() >= 2)
+                waits.push_back(part);
+        if (queuesAtServer(bar) && std::ssize(waits) <= std::lround(bar.steps)) {
+            for (const QRectF& wait : waits)
+                labelQueue(wait,
+                    isLatencyBound(bar) ? box.width() * bar.scenario.cluster.latencyS / bar.seconds
+                                        : 0);
+        } else if (isLatencyBound(bar) && std::ssize(waits) == bar.hops
+            && slowerWorkers(bar.scenario).empty()
+            && std::ranges::min(waits, {}, &QRectF::width).width()
+                >= estimatedWidth(QString::number(bar.hops), minTextPixels)) {
+            for (int hop = 0; const QRectF& wait : waits)
+                m_scene.text(wait, {QString::number(++hop)}, {Ink::OnWaiting});
+        }
+    }
+
+    /// `hop` is the width of the latency before and after the queue.
+    void labelQueue(const QRectF& wait, double hop) const {
+        const QRectF queue = wait.adjusted(hop, 0, -hop, 0);
+        m_scene.text(queue, {StepBarsText::tr("queue at the server"), StepBarsText::tr("queue")},
+            {Ink::OnWaiting});
+        if (hop == 0 || queue.width() < 0)
+            return;
+        for (int number = 0; const double left : {wait.left(), queue.right()})
+            m_scene.text({left, wait.top(), hop, wait.height()}, {QString::number(++number)},
+                {Ink::OnWaiting});
+        for (const double x : {queue.left(), queue.right()})
+            m_scene.box({x - 1, wait.top(), 2, wait.height()}, Ink::Panel);
     }
 
     /// A short send is widened to stay visible, unless there are so many that they would then

@@ -9,13 +9,6 @@ namespace ringside {
 
 namespace {
 
-int levelOf(int tree, Rank rank, int workers) {
-    int level = 0;
-    for (Rank up = treePlace(tree, rank, workers).parent; up != noRank; ++level)
-        up = treePlace(tree, up, workers).parent;
-    return level;
-}
-
 /// From left to right no edge crosses another: by rank, in an odd number's second tree one further.
 int columnOf(int tree, Rank rank, int workers) {
     return tree == 1 && workers % 2 == 1 ? (rank + workers - 1) % workers : rank;
@@ -26,7 +19,7 @@ void placeTree(StageLayout& layout, int tree, const QRectF& room) {
     discs.clear();
     int deepest = 1;
     for (Rank rank = 0; rank < layout.workers; ++rank)
-        deepest = std::max(deepest, levelOf(tree, rank, layout.workers));
+        deepest = std::max(deepest, treeLevel(tree, rank, layout.workers));
     const double k = layout.frameScale, most = 19 * k;
     const double column = (room.width() - 2 * most) / (layout.workers - 1);
     const double row = (room.height() - 2 * most) / deepest;
@@ -35,7 +28,7 @@ void placeTree(StageLayout& layout, int tree, const QRectF& room) {
     for (Rank rank = 0; rank < layout.workers; ++rank)
         discs.push_back(room.topLeft()
             + QPointF(most + columnOf(tree, rank, layout.workers) * column,
-                most + levelOf(tree, rank, layout.workers) * row));
+                most + treeLevel(tree, rank, layout.workers) * row));
 }
 
 } // namespace
@@ -58,7 +51,7 @@ QLineF pathInTree(const StageLayout& layout, Link link, int tree) {
 
 bool placeTrees(StageLayout& layout, CardStyle style) {
     const QSizeF size = cardSize(style, layout.scale);
-    const double k = layout.frameScale, gap = 16 * layout.scale, least = 0.56;
+    const double k = layout.frameScale, gap = 16 * layout.scale, least = 0.8;
     const int fitting = static_cast<int>((layout.body.width() + gap) / (size.width() + gap));
     if (fitting < 1)
         return false;
