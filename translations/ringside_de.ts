@@ -8552,10 +8552,6 @@
         <translation>Gradientenberechnung</translation>
     </message>
     <message>
-        <source>The animation slows a step down, gives waiting its share of the time, and speeds up only while every worker computes. Training is not affected.</source>
-        <translation>Die Animation verlangsamt einen Schritt, gibt dem Warten seinen Anteil an der Zeit und beschleunigt nur, solange alle Worker rechnen. Das Training bleibt unberührt.</translation>
-    </message>
-    <message>
         <source>MFU</source>
         <translation>MFU</translation>
     </message>
@@ -8586,10 +8582,6 @@
     <message>
         <source>Time in which a node is blocked and not sending. It is amber in every view. Its cause is a straggler, a link, a server queue, a barrier, a pipeline bubble or another worker&apos;s gradient computation. The straggler&apos;s share is the part that would disappear without stragglers.</source>
         <translation>Zeit, in der ein Knoten blockiert ist und nicht sendet. Sie ist in jeder Ansicht gelb. Ihre Ursache ist ein Straggler, ein Link, eine Server-Warteschlange, eine Barriere, eine Pipeline-Blase oder die Gradientenberechnung eines anderen Workers. Der Anteil des Stragglers ist der Teil, der ohne Straggler wegfiele.</translation>
-    </message>
-    <message>
-        <source>Time spent waiting for an eager-SGD round to start, as far as it would remain without stragglers.</source>
-        <translation>Warten auf den Start einer Eager-SGD-Runde, soweit es auch ohne Straggler bliebe.</translation>
     </message>
     <message>
         <source>A group of gradients that are reduced in one allreduce as soon as all of them are ready.</source>
@@ -8642,10 +8634,6 @@
     <message>
         <source>timing study</source>
         <translation>Zeitstudie</translation>
-    </message>
-    <message>
-        <source>The time in which workers send while they compute, divided by the shorter of their compute time and their sending time. At 1, communication can still take most of a step.</source>
-        <translation>Die Zeit, in der Worker senden, während sie rechnen, geteilt durch die kürzere von Rechenzeit und Sendezeit. Auch bei 1 kann die Kommunikation den größten Teil eines Schritts ausmachen.</translation>
     </message>
     <message>
         <source>overlap efficiency</source>
@@ -8738,6 +8726,82 @@
     <message>
         <source>variant</source>
         <translation>Variante</translation>
+    </message>
+    <message>
+        <source>1F1B</source>
+        <translation>1F1B</translation>
+    </message>
+    <message>
+        <source>A communication in which all workers of a group take part, such as an allreduce.</source>
+        <translation>Eine Kommunikation, an der alle Worker einer Gruppe teilnehmen, etwa ein Allreduce.</translation>
+    </message>
+    <message>
+        <source>A running average of past gradients, which the optimizer applies instead of the latest one alone.</source>
+        <translation>Ein gleitendes Mittel früherer Gradienten, das der Optimierer statt des letzten Gradienten allein anwendet.</translation>
+    </message>
+    <message>
+        <source>Adam</source>
+        <translation>Adam</translation>
+    </message>
+    <message>
+        <source>An optimizer that gives each weight its own step size. It stores two running averages per weight.</source>
+        <translation>Ein Optimierer, der jedem Gewicht eine eigene Schrittweite gibt. Er speichert zwei gleitende Mittel pro Gewicht.</translation>
+    </message>
+    <message>
+        <source>GPU code that combines several operations, and so stores fewer intermediate results.</source>
+        <translation>GPU-Code, der mehrere Operationen zusammenfasst und deshalb weniger Zwischenergebnisse speichert.</translation>
+    </message>
+    <message>
+        <source>NCCL</source>
+        <translation>NCCL</translation>
+    </message>
+    <message>
+        <source>NVIDIA&apos;s library of collectives for GPUs.</source>
+        <translation>NVIDIAs Bibliothek kollektiver Operationen für GPUs.</translation>
+    </message>
+    <message>
+        <source>One forward, one backward: a pipeline schedule in which each stage alternates the two passes.</source>
+        <translation>One forward, one backward: ein Pipeline-Ablauf, in dem jede Stufe abwechselnd vorwärts und rückwärts rechnet.</translation>
+    </message>
+    <message>
+        <source>SGD</source>
+        <translation>SGD</translation>
+    </message>
+    <message>
+        <source>Stochastic gradient descent: each update subtracts a mini-batch&apos;s gradient, times the learning rate, from the weights.</source>
+        <translation>Stochastischer Gradientenabstieg: Jedes Update zieht den Gradienten eines Mini-Batches, mal der Lernrate, von den Gewichten ab.</translation>
+    </message>
+    <message>
+        <source>The animation plays a step in slow motion, with its waits to scale. It fast-forwards only while all workers compute. Training is not affected.</source>
+        <translation>Die Animation zeigt einen Schritt in Zeitlupe, mit maßstäblichen Wartezeiten. Sie spult nur vor, während alle Worker rechnen. Das Training bleibt unverändert.</translation>
+    </message>
+    <message>
+        <source>The factor that sets the size of an update. Training diverges if it is too large, and is slow if it is too small.</source>
+        <translation>Der Faktor, der die Größe eines Updates bestimmt. Ist er zu groß, divergiert das Training; ist er zu klein, ist es langsam.</translation>
+    </message>
+    <message>
+        <source>The part of the wait for an eager-SGD round that stragglers do not cause.</source>
+        <translation>Der Teil der Wartezeit auf eine Runde von Eager-SGD, den nicht Straggler verursachen.</translation>
+    </message>
+    <message>
+        <source>The time in which workers send while they compute, divided by the shorter of their compute time and their sending time. Even at 1, communication takes most of a step if sending takes much longer than computing.</source>
+        <translation>Die Zeit, in der Worker beim Rechnen senden, geteilt durch die kürzere von Rechenzeit und Sendezeit. Selbst bei 1 nimmt die Kommunikation den größten Teil eines Schritts ein, wenn das Senden viel länger dauert als das Rechnen.</translation>
+    </message>
+    <message>
+        <source>collective</source>
+        <translation>kollektive Operation</translation>
+    </message>
+    <message>
+        <source>fused kernel</source>
+        <translation>fusionierter Kernel</translation>
+    </message>
+    <message>
+        <source>learning rate</source>
+        <translation>Lernrate</translation>
+    </message>
+    <message>
+        <source>momentum</source>
+        <translation>Momentum</translation>
     </message>
 </context>
 <context>
@@ -15203,14 +15267,6 @@
         <translation>Rahmen: eine Nachricht.</translation>
     </message>
     <message>
-        <source>Crosses it per step, each way:</source>
-        <translation>Pro Schritt und Richtung darüber:</translation>
-    </message>
-    <message>
-        <source>Per step, each way:</source>
-        <translation>Pro Schritt und Richtung:</translation>
-    </message>
-    <message>
         <source>%1 in a ring</source>
         <translation>%1 im Ring</translation>
     </message>
@@ -15381,6 +15437,34 @@
     <message>
         <source>This pipeline</source>
         <translation>Diese Pipeline</translation>
+    </message>
+    <message>
+        <source>each computes all layers</source>
+        <translation>jeder rechnet alle Schichten</translation>
+    </message>
+    <message>
+        <source>idle, sending %1 of gradients</source>
+        <translation>untätig, sendet %1 Gradienten</translation>
+    </message>
+    <message>
+        <source>%1 saved</source>
+        <translation>%1 gespart</translation>
+    </message>
+    <message>
+        <source>sends %1</source>
+        <translation>sendet %1</translation>
+    </message>
+    <message>
+        <source>of activations</source>
+        <translation>Aktivierungen</translation>
+    </message>
+    <message>
+        <source>A ring crosses in all %1 hops</source>
+        <translation>Ein Ring quert in allen %1 Hops</translation>
+    </message>
+    <message>
+        <source>Each rack&apos;s sum crosses once</source>
+        <translation>Jede Summe quert einmal</translation>
     </message>
 </context>
 <context>
@@ -16903,6 +16987,10 @@
         <source>of other workers</source>
         <translation>anderer Worker</translation>
     </message>
+    <message>
+        <source>sums go %1 hops up each tree, then %1 down</source>
+        <translation>Summen gehen %1 Hops aufwärts, dann %1 abwärts</translation>
+    </message>
 </context>
 <context>
     <name>StalenessFigure</name>
@@ -17132,24 +17220,40 @@
         <translation>%1 (Basis)</translation>
     </message>
     <message>
-        <source>Each worker has waited %1 s</source>
-        <translation>Jeder Worker hat %1 s gewartet</translation>
-    </message>
-    <message>
         <source>Waited (s): %1</source>
         <translation>Gewartet (s): %1</translation>
     </message>
     <message>
-        <source>Waited (s), W0, W1, …: %1</source>
-        <translation>Gewartet (s), W0, W1, …: %1</translation>
-    </message>
-    <message>
-        <source>Each worker has waited %1 to %2 s</source>
-        <translation>Jeder Worker hat %1 bis %2 s gewartet</translation>
-    </message>
-    <message>
         <source>The price: a longer step</source>
         <translation>Der Preis: ein längerer Schritt</translation>
+    </message>
+    <message>
+        <source>queue at the server</source>
+        <translation>Warteschlange am Server</translation>
+    </message>
+    <message>
+        <source>queue</source>
+        <translation>Schlange</translation>
+    </message>
+    <message>
+        <source>%1 s</source>
+        <translation>%1 s</translation>
+    </message>
+    <message>
+        <source>%1 to %2 s</source>
+        <translation>%1 bis %2 s</translation>
+    </message>
+    <message>
+        <source>Each worker waited %1 (baseline: %2)</source>
+        <translation>Wartezeit je Worker: %1 (Baseline: %2)</translation>
+    </message>
+    <message>
+        <source>Waited %1 (baseline: %2)</source>
+        <translation>Gewartet: %1 (Baseline: %2)</translation>
+    </message>
+    <message>
+        <source>Each worker has waited %1</source>
+        <translation>Jeder Worker hat %1 gewartet</translation>
     </message>
 </context>
 <context>

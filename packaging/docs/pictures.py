@@ -170,7 +170,7 @@ def window(space: Workspace, path: Path) -> None:
 HIGH_LATENCY = "--set workers=8 --set latency=5ms"
 SLOW_WORKER = """--set 'stragglers=[{"kind":"fixed","worker":3,"factor":4}]'"""
 # Settings under which each architecture wins, and how far through a step's replay its picture lies.
-WINNING = {"ps": ("--set workers=8 --set latency=20ms --set bandwidth=200Mbit/s", 0.175), "p2p": (HIGH_LATENCY, 0.55),
+WINNING = {"ps": ("--set workers=8 --set latency=20ms --set bandwidth=200Mbit/s", 0.21), "p2p": (HIGH_LATENCY, 0.55),
            "p2p-sharded": (HIGH_LATENCY, 0.7), "ring": ("--set workers=8", 0.55), "sharded": ("", 0.3),
            "recursive-doubling": (HIGH_LATENCY, 0.55), "halving-doubling": (HIGH_LATENCY, 0.5),
            "tree": (HIGH_LATENCY, 0.43), "hierarchical": ("--set workers=8", 0.6),

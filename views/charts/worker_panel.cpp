@@ -175,6 +175,7 @@ void WorkerPanel::paintBars(QPainter& painter) const {
         && !m_results.tried().illustrated())
         moment.cursor = cursorOnBar(bars()->back(), player.slice(), player.moment());
     moment.waits = waits().seconds();
+    moment.baselineWaits = waits().baselineSeconds();
     moment.omitsBars = baselineStep().has_value();
     panelPainter().paintBars(painter, *bars(), moment, m_results.answer());
 }

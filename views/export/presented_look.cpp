@@ -191,7 +191,7 @@ void PresentedLook::paintPanel(QPainter& painter, const Places& places, const Ro
     if (const std::optional<StepBars>& bars = result.bars) {
         panel.paintBars(painter, *bars,
             {moment ? cursorOnBar(bars->back(), slice, *moment) : std::nullopt,
-                result.waits.seconds(), places.omitsBars},
+                result.waits.seconds(), places.omitsBars, result.waits.baselineSeconds()},
             result.answer);
     } else {
         painter.setFont(places.font);

@@ -58,8 +58,7 @@ void addPanelAndChart(PresentedResult& result, const std::string& file, Step ste
     result.bars = barsOfAnswer(answer, store, phase);
     result.showsOwnSteps = smallerStepText(answer.own.scenario, phase.scenario).isEmpty();
     result.waits = WorkerWaits::ofPhase(store, tally.totals(), index,
-        answer.baseline ? answer.baseline->name : QString(),
-        result.bars ? std::vector<double>() : baselineWaitsOfAnswer(answer, phase));
+        answer.baseline ? answer.baseline->name : QString(), baselineWaitsOfAnswer(answer, phase));
     result.hasPanel = result.bars || showsWaitRows(answer, result.waits);
     if (std::optional<Figure> chart = chartOfAnswer(answer, store, step);
         chart && !chart->isEmpty())

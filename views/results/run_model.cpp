@@ -34,6 +34,7 @@ void RunModel::discardTotals() {
     ++m_generation;
     m_tally.reset();
     m_totals.reset();
+    m_areTotalsPartial = false;
 }
 
 void RunModel::addRows(const std::shared_ptr<const RunBatch>& batch) {
@@ -54,10 +55,11 @@ void RunModel::addRows(const std::shared_ptr<const RunBatch>& batch) {
             return;
         tally->nextReport.setRemainingTime(reportIntervalMs);
         const auto totals = std::make_shared<const RunTotals>(tally->sums->totals());
-        QMetaObject::invokeMethod(this, [this, isCurrent, totals] {
+        QMetaObject::invokeMethod(this, [this, isCurrent, totals, more = batch->more] {
             if (!isCurrent())
                 return;
             m_totals = totals;
+            m_areTotalsPartial = more;
             emit totalsChanged();
         });
     });

@@ -36,6 +36,8 @@ public:
 
     /// Null until the first rows of the current run have been added up.
     const RunTotalsPointer& totals() const { return m_totals; }
+    /// Whether rows of the file are still to be added.
+    bool areTotalsPartial() const { return m_areTotalsPartial; }
     /// Permanently saves their cost, for a run whose results are known.
     void stopTotals();
 
@@ -51,6 +53,7 @@ private:
     LensPlayer m_player;
     RunNavigator m_navigator{m_session.store(), &m_player};
     RunTotalsPointer m_totals;
+    bool m_areTotalsPartial = false;
     std::shared_ptr<Tally> m_tally; ///< only m_thread uses its contents
     std::atomic<int> m_generation = 0; ///< a new value cancels the work in m_thread
     QThreadPool m_thread; ///< finding the causes of waits takes longer than a frame

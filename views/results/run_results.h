@@ -45,7 +45,7 @@ public:
     std::optional<AnswerModel::Question> question() const;
     /// answer() if it is known and about this setup, and otherwise null.
     const SetupAnswer* answerFor(const ComparedSetup&) const;
-    bool isAnswerPending() const { return m_answers.isPending(); }
+    bool isAnswerPending() const { return m_answers.isPending() || m_run.areTotalsPartial(); }
     /// Whether the answer is about the setup bar's settings, so that its baseline can be chosen.
     bool offersBaselines() const;
     /// What the answer's calculation is about; none during a fault, and before the run has begun.

@@ -195,6 +195,13 @@ private slots:
         QVERIFY(!queue.contains("1"));
     }
 
+    void theWaitsStandBesideThoseOfTheBaseline() {
+        const StepBars bars = barsOf(choosing(start({"latency=5ms"}), ArchitectureKind::Tree));
+        const StepBarsMoment moment{.waits = {3, 2.5}, .baselineWaits = {7, 7}};
+        QCOMPARE(stepBarsScene(bars, moment, {0, 0, 480, 200}, 14).scene.shapes.back().text,
+            "Each worker waited 2.50 to 3.00 s (baseline: 7.00 s)");
+    }
+
     void theBarsAndTheComparisonAgreeOnTheSlowLink() {
         const ComparedSetup setup = choosing(start({}), ArchitectureKind::Hierarchical);
         const SetupAnswer answer = makeAnswer(simulatedFacts(setup, true));

@@ -56,6 +56,14 @@ std::vector<double> WaitRows::seconds() const {
     return all;
 }
 
+std::vector<double> WaitRows::baselineSeconds() const {
+    std::vector<double> all;
+    for (const WorkerWait& worker : workers)
+        if (elapsed > 0 && !baseline.isEmpty())
+            all.push_back(worker.baselineSeconds);
+    return all;
+}
+
 bool WaitRows::isNotable() const {
     return std::ranges::any_of(seconds(), [this](double wait) { return wait > 0.01 * elapsed; });
 }

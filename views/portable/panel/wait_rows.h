@@ -57,6 +57,7 @@ public:
 
     /// By rank; empty while they are unknown.
     std::vector<double> seconds() const;
+    std::vector<double> baselineSeconds() const;
     /// False if all waits are practically zero.
     bool isNotable() const;
     /// All workers if there are `count`; otherwise those that differ most, and then the median.

@@ -109,7 +109,7 @@ public:
 
     void draw(const StepBarsMoment& moment) const {
         if (moment.omitsBars)
-            return drawWaits(row(0.1, 1), moment.waits);
+            return drawWaits(row(0.1, 1), moment.waits, {});
         m_scene.text(row(0, 1.1), barTitles(m_bars),
             m_bars[1].isPrice ? TextStyle{Ink::Text, -1, true} : TextStyle{.align = -1});
         for (std::size_t side = 0; side < m_bars.size(); ++side)
@@ -118,7 +118,7 @@ public:
             drawCursor(*moment.cursor);
         const double top = sideTop(2) + 0.1;
         drawKey(row(top, 1));
-        drawWaits(row(top + 1, 1), moment.waits);
+        drawWaits(row(top + 1, 1), moment.waits, moment.baselineWaits);
     }
 
     QRectF barOf(std::size_t side) const {
@@ -258,8 +258,10 @@ private:
         }
     }
 
-    /// Each worker's seconds, or one sentence if they are alike or do not fit.
-    void drawWaits(const QRectF& line, const std::vector<double>& waits) const {
+    /// Each worker's seconds, or their range if they are alike or do not fit. Without the
+    /// baseline's waits, those of a faster setup would look like its drawback.
+    void drawWaits(const QRectF& line, const std::vector<double>& waits,
+        const std::vector<double>& baseline) const {
         constexpr double maxSpread = 0.05;
         if (waits.empty())
             return;
@@ -268,19 +270,23 @@ private:
         const int decimals = most < 10 ? 2 : most < 100 ? 1 : 0;
         const auto seconds
             = [decimals](double wait) { return QLocale().toString(wait, 'f', decimals); };
-        QStringList named, plain, texts;
-        for (Rank worker = 0; const double wait : waits) {
-            plain << seconds(wait);
-            named << shortName(worker++, workers) + u' ' + plain.back();
-        }
-        if (seconds(least) == seconds(most))
-            texts << StepBarsText::tr("Each worker has waited %1 s").arg(seconds(most));
-        else if (most - least > maxSpread * most)
-            texts << StepBarsText::tr("Waited (s): %1").arg(named.join(QStringLiteral(",  ")))
-                  << StepBarsText::tr("Waited (s), W0, W1, …: %1")
-                         .arg(plain.join(QStringLiteral("  ")));
-        texts << StepBarsText::tr("Each worker has waited %1 to %2 s")
-                     .arg(seconds(least), seconds(most));
+        const auto range = [&](const std::vector<double>& all) {
+            const auto [low, high] = std::ranges::minmax(all);
+            return seconds(low) == seconds(high)
+                ? StepBarsText::tr("%1 s").arg(seconds(high))
+                : StepBarsText::tr("%1 to %2 s").arg(seconds(low), seconds(high));
+        };
+        QStringList named, texts;
+        for (Rank worker = 0; const double wait : waits)
+            named << shortName(worker++, workers) + u' ' + seconds(wait);
+        if (!baseline.empty())
+            texts
+                << StepBarsText::tr("Each worker waited %1 (baseline: %2)")
+                       .arg(range(waits), range(baseline))
+                << StepBarsText::tr("Waited %1 (baseline: %2)").arg(range(waits), range(baseline));
+        else if (most - least > maxSpread * most && seconds(least) != seconds(most))
+            texts << StepBarsText::tr("Waited (s): %1").arg(named.join(QStringLiteral(",  ")));
+        texts << StepBarsText::tr("Each worker has waited %1").arg(range(waits));
         m_scene.text(line, texts, {Ink::Text, -1});
     }
 

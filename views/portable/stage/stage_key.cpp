@@ -48,7 +48,8 @@ KeyEntries contributionKey(const Scenario& scenario) {
 
 KeyEntries familyKey(const Scenario& scenario, bool hasDiagrams) {
     const ArchitectureKind kind = scenario.architecture.kind;
-    KeyEntries key = presenterOf(scenario).hasStacks() ? stackKey(scenario) : KeyEntries();
+    KeyEntries key
+        = hasDiagrams && presenterOf(scenario).hasStacks() ? stackKey(scenario) : KeyEntries();
     if (isEager(kind))
         key = contributionKey(scenario);
     if (isEager(kind))
