@@ -115,7 +115,8 @@ Json barsData(const PageResult& result) {
     const StepBars& bars = *result.bars;
     const StepBarsMoment moment{
         .waits = result.waits ? result.waits->seconds() : std::vector<double>(),
-        .omitsBars = result.baselineStep().has_value()};
+        .omitsBars = result.baselineStep().has_value(),
+        .baselineWaits = result.waits ? result.waits->baselineSeconds() : std::vector<double>()};
     const double height
         = stepBarsLines(moment.omitsBars).second * StageScene{.textSize = textSize}.lineHeight();
     NumberedValues<std::string> words;
