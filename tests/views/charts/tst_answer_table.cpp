@@ -261,10 +261,15 @@ QList<QRegularExpression> causePhrases() {
 }
 
 /// What the user does to get the baseline: choose its architecture or its workers, or else undo.
+/// Then they choose what its name adds.
 ScenarioRequest choiceOfBaseline(
     const TableLine& line, const ComparedSetup& setup, const Scenario& baseline) {
     if (baseline.cluster.workers != setup.scenario.cluster.workers)
         return setup.request.withWorkers(baseline.cluster.workers);
+    if (setup.baseline && setup.baseline->name.endsWith(", 20 micro-batches")) {
+        const Scenario undone = line.before.adapted().scenario;
+        return line.before.withEdit(undone, withSetting(undone, "microbatches=20"));
+    }
     if (baseline.architecture.kind == setup.scenario.architecture.kind)
         return line.before;
     const ScenarioRequest rival = setup.request.withArchitecture(baseline.architecture.kind);
