@@ -463,6 +463,10 @@
         <source>no baseline (before the last change)</source>
         <translation>keine Vergleichsbasis (vor der letzten Änderung)</translation>
     </message>
+    <message>
+        <source>Synchronous</source>
+        <translation>Synchron</translation>
+    </message>
 </context>
 <context>
     <name>CalibrationText</name>
@@ -15466,6 +15470,10 @@
         <source>Each rack&apos;s sum crosses once</source>
         <translation>Jede Summe quert einmal</translation>
     </message>
+    <message>
+        <source>idle</source>
+        <translation>Leerlauf</translation>
+    </message>
 </context>
 <context>
     <name>StageText</name>
@@ -17233,7 +17241,7 @@
     </message>
     <message>
         <source>queue</source>
-        <translation>Schlange</translation>
+        <translation>Warteschlange</translation>
     </message>
     <message>
         <source>%1 s</source>
@@ -17245,11 +17253,11 @@
     </message>
     <message>
         <source>Each worker waited %1 (baseline: %2)</source>
-        <translation>Wartezeit je Worker: %1 (Baseline: %2)</translation>
+        <translation>Wartezeit je Worker: %1 (Basis: %2)</translation>
     </message>
     <message>
         <source>Waited %1 (baseline: %2)</source>
-        <translation>Gewartet: %1 (Baseline: %2)</translation>
+        <translation>Gewartet: %1 (Basis: %2)</translation>
     </message>
     <message>
         <source>Each worker has waited %1</source>

@@ -6,6 +6,7 @@
 #include "engine/scenario/cluster/random_timing.h"
 #include "engine/scenario/cluster/stragglers.h"
 #include "engine/scenario/cluster/topology.h"
+#include "engine/scenario/partition/shard_map.h"
 #include "engine/scenario/workload.h"
 #include "engine/words/number_text.h"
 
@@ -138,6 +139,13 @@ double hopsInARow(ModelInput input) {
     return std::round((stepAt(2 * latency) - stepAt(latency)) / latency);
 }
 
+double busiestServerGradients(const Scenario& scenario) {
+    const int workers = scenario.cluster.workers;
+    return scenario.architecture.placement == Placement::Even
+        ? 1.0 * workers / serverCount(scenario)
+        : workers * ShardMap(scenario).largestShare();
+}
+
 StepProfile::StepProfile(const ModelInput& input, const AnswerEstimator& estimate)
     : scenario(input.scenario)
     , seconds(estimate(input).stepSeconds)
@@ -146,9 +154,12 @@ StepProfile::StepProfile(const ModelInput& input, const AnswerEstimator& estimat
     const ModelInput even = modelInput(withoutStragglers(scenario), input.samples, 0);
     sentBytes = formulaEstimate(even).formula.bytesPerStepWorker;
     const ArchitectureKind kind = executedKind(scenario);
-    hops = hopsInARow(input);
+    const ClusterSettings& cluster = scenario.cluster;
+    if (rackCount(cluster) == 1 || cluster.gpusPerNode
+        || cluster.betweenRacks.latencyS <= 2 * cluster.latencyS) // or only some hops count
+        hops = hopsInARow(input);
     if (hasServers(kind))
-        serverGradients = 1.0 * scenario.cluster.workers / serverCount(scenario);
+        serverGradients = busiestServerGradients(scenario);
     if (rackCount(scenario.cluster) > 1 && scenario.cluster.betweenRacks.shared)
         uplinkBytes = bytesLeavingRack(scenario, sentBytes);
 }

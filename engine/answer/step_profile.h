@@ -28,6 +28,8 @@ QString threeDigits(double value);
 
 /// The latencies in a row of one step, without overlap. 0 for a pipeline or a transformer.
 double hopsInARow(ModelInput);
+/// Per step, into the server with the largest shard.
+double busiestServerGradients(const Scenario&);
 
 /// The quantities that decide the time of one step, which processes one global batch.
 struct StepProfile {
@@ -39,9 +41,9 @@ struct StepProfile {
     /// By StepPart. Transfer time disappears with unlimited bandwidth, and latency with links that
     /// take no time at all. The stragglers' part is negative if they hide more time than they cost.
     std::array<double, 10> parts{};
-    double hops = 0; ///< see hopsInARow()
+    double hops = 0; ///< see hopsInARow(); 0 if those between racks take much longer
     double sentBytes = 0; ///< per worker
-    double serverGradients = 0; ///< that one server receives; 0 without servers
+    double serverGradients = 0; ///< see busiestServerGradients(); 0 without servers
     double uplinkBytes = 0; ///< that a rack sends to others; 0 if that is not known
 
     double part(StepPart which) const { return parts[static_cast<std::size_t>(which)]; }

@@ -416,10 +416,12 @@ QString networkText(const Scenario& scenario) {
         rateText(scenario.cluster.bandwidthBitsPerS), durationText(scenario.cluster.latencyS));
     if (hasUnequalLinks(scenario))
         text += QCoreApplication::translate("Choices", ", unequal links");
-    if (rackSize(scenario) < scenario.cluster.workers)
-        text += QCoreApplication::translate("Choices", "; %1 between racks")
-                    .arg(rateText(scenario.cluster.betweenRacks.bandwidthBitsPerS));
-    return text;
+    if (rackSize(scenario) >= scenario.cluster.workers)
+        return text;
+    QString uplink = rateText(scenario.cluster.betweenRacks.bandwidthBitsPerS);
+    if (scenario.cluster.betweenRacks.latencyS > scenario.cluster.latencyS)
+        uplink += QStringLiteral(", ") + durationText(scenario.cluster.betweenRacks.latencyS);
+    return text + QCoreApplication::translate("Choices", "; %1 between racks").arg(uplink);
 }
 
 /// "W1 × 2, W3 × 4" for two slowed workers, and their number for more.

@@ -190,6 +190,12 @@ QString ResultNamer::textOf(const std::string& path, const Scenario& one) {
     const bool isKind = path == "architecture.kind";
     QString text
         = isKind ? kindName(one, m_options.style) : settingText(path, one, NameStyle::Brief);
+    const auto kindOf = [](const Phase& result) { return result.scenario.architecture.kind; };
+    if (isKind && m_options.style == NameStyle::Brief && !one.python
+        && one.architecture.kind == ArchitectureKind::Ps
+        && std::ranges::all_of(m_results, hasServers, kindOf)
+        && std::ranges::any_of(m_results, updatesOnArrival, kindOf))
+        text = QCoreApplication::translate("Baseline", "Synchronous"); // all of them have servers
     const Setting* field = setting(path);
     const bool isUnequal
         = (path == "cluster.stragglers" || path == "cluster.nodes" || path == "model.layers")

@@ -91,6 +91,8 @@ AdaptationReason reasonOfDependent(const std::string& path) {
         return AdaptationReason::ComputeTime;
     if (path == typedRate)
         return AdaptationReason::Optimizer;
+    if (path.starts_with("cluster.between_racks"))
+        return AdaptationReason::Racks;
     return path.starts_with("architecture.") ? AdaptationReason::Split
                                              : AdaptationReason::WorkerCount;
 }

@@ -202,6 +202,27 @@ private slots:
             "Each worker waited 2.50 to 3.00 s (baseline: 7.00 s)");
     }
 
+    /// The first layer's weights are 12,544 of the 13,258 parameters.
+    void theLargestShardDecidesAServersTraffic() {
+        const ScenarioRequest even = start({"workers=8"}).withArchitecture(ArchitectureKind::Ps);
+        const Scenario uneven
+            = withSettings(even.adapted().scenario, {"servers=4", "placement=whole_variables"});
+        const ComparedSetup setup = choosing(ScenarioRequest(uneven), ArchitectureKind::Ps);
+        const SetupAnswer answer = makeAnswer(simulatedFacts(setup, true));
+        QCOMPARE(answer.deciding.own, "401 kB");
+        QVERIFY(stepBarsDescription(barsOf(setup, answer)).contains("401 kB queue"));
+    }
+
+    void hopsOfUnequalLatencyAreNotCounted() {
+        const ScenarioRequest racks
+            = start({"workers=6", "racks=2", "cluster.between_racks.latency_s=20ms",
+                "cluster.between_racks.bandwidth_bits_per_s=99e6"});
+        const SetupAnswer answer
+            = makeAnswer(simulatedFacts(choosing(racks, ArchitectureKind::Hierarchical), true));
+        QCOMPARE(answer.deciding.quantity, "Latency per step");
+        QVERIFY2(!answer.cause.contains("hops"), qPrintable(answer.cause));
+    }
+
     void theBarsAndTheComparisonAgreeOnTheSlowLink() {
         const ComparedSetup setup = choosing(start({}), ArchitectureKind::Hierarchical);
         const SetupAnswer answer = makeAnswer(simulatedFacts(setup, true));

@@ -78,8 +78,7 @@ QStringList barNotes(const StepBar& bar) {
     QStringList notes{QStringLiteral("%1; %2").arg(count, sent), count};
     const double latency = scenario.cluster.latencyS;
     if (queuesAtServer(bar)) {
-        const QString bytes
-            = bytesText(pattern.bytes * scenario.cluster.workers / serverCount(scenario));
+        const QString bytes = bytesText(pattern.bytes * busiestServerGradients(scenario));
         const QString carried = StepBarsText::tr("%1 queue at a server")
                                     .arg(bar.steps == 1 ? bytes
                                                         : QStringLiteral("%1 × %2").arg(
