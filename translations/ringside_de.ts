@@ -15474,6 +15474,10 @@
         <source>idle</source>
         <translation>Leerlauf</translation>
     </message>
+    <message>
+        <source>each computes its layers</source>
+        <translation>jeder rechnet seine Schichten</translation>
+    </message>
 </context>
 <context>
     <name>StageText</name>

@@ -28,7 +28,8 @@ public:
         , m_input(input) {
         QRectF room = scene.area.adjusted(0, scene.lineHeight() + 2, 0, -2);
         if (m_baseline)
-            room = room.adjusted(0, baselineLines * scene.lineHeight(), 0, -scene.lineHeight());
+            room = room.adjusted(
+                0, (showsTotals() ? 3.8 : 2.8) * scene.lineHeight(), 0, -scene.lineHeight());
         room.setHeight(std::clamp(room.height(), 1.0, 6 * scene.textSize * rows()));
         room = m_perRow == 1 ? placeWorkerRows(scene, input.scenario, room) : placeStages(room);
         const double stored = (scene.isNarrow() ? 2.6 : 3.6) * scene.textSize;
@@ -62,6 +63,8 @@ public:
         }
         if (m_baseline)
             drawBaseline(*m_baseline);
+        if (showsTotals() && !m_input.slice.empty())
+            drawTotals();
         if (m_showsSaving)
             drawSaving(*m_baseline);
         if (m_input.slice.empty())
@@ -76,7 +79,6 @@ public:
 
 private:
     static constexpr int maxWorkerRows = 8;
-    static constexpr double baselineLines = 2.8;
 
     double ownSeconds() const {
         return m_input.slice.empty() && m_baseline ? m_baseline->ownSeconds
@@ -95,7 +97,8 @@ private:
                 {Ink::Text, -1, true});
         };
         label(m_scene.area.top(), SceneText::tr("%1 (baseline)").arg(step.name), step.seconds);
-        label(m_plot.top() - 0.8 * line, SceneText::tr("This pipeline"), ownSeconds());
+        label(showsTotals() ? m_scene.area.top() + 2.45 * line : m_plot.top() - 0.8 * line,
+            SceneText::tr("This pipeline"), ownSeconds());
         const QRectF bar(m_axis.left(), m_scene.area.top() + 1.05 * line,
             m_plot.width() * step.seconds / ownSeconds(), 1.3 * line);
         const auto part = [&bar](const StepPattern::Span& span) {
@@ -123,6 +126,38 @@ private:
                     SceneText::tr("sending %1").arg(bytesText(step.bytes)),
                     SceneText::tr("sending")},
                 {Ink::OnSending, 0, true});
+    }
+
+    /// Beside a data-parallel baseline, which hardly waits, the schedule's many waits look worse
+    /// than they are.
+    bool showsTotals() const {
+        return m_baseline && m_baseline->bytes > 0
+            && m_scene.area.height() > (8 + 2 * rows()) * m_scene.lineHeight();
+    }
+
+    /// The mean worker's computation, and then the rest of its step.
+    void drawTotals() const {
+        const double line = m_scene.lineHeight();
+        const QRectF bar(
+            m_plot.left(), m_scene.area.top() + 3.5 * line, m_plot.width(), 1.3 * line);
+        std::map<Ink, double> shares;
+        for (const std::vector<StateEvent>& states : m_input.slice.states)
+            forEachState(states, m_step, [&](NodeState state, Lifetime part) {
+                shares[inkOfState(state)]
+                    += (part.until - part.from).seconds() / ownSeconds() / m_grid.workers();
+            });
+        double from = 0;
+        for (const Ink ink : {Ink::Computing, Ink::Sending, Ink::Waiting}) {
+            const QRectF part = columnsOf(bar, 1, from, shares[ink]);
+            m_scene.box(part, ink);
+            if (ink == Ink::Computing)
+                m_scene.text(part,
+                    {SceneText::tr("each computes its layers"), SceneText::tr("computing")},
+                    {Ink::OnComputing});
+            else if (ink == Ink::Waiting)
+                m_scene.text(part, {SceneText::tr("idle")}, {Ink::OnWaiting});
+            from += shares[ink];
+        }
     }
 
     /// An arrow from the end of the baseline's step back to the end of the schedule.
