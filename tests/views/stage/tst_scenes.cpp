@@ -170,7 +170,8 @@ QStringList faultsOf(const StagePainter& stage, const StageFrame& frame) {
             continue;
         for (const TextRecorder::Text& text : labels)
             if (overlap(mark.box(), text.box)
-                && !(isSchedule && (text.words.toInt() > 0 || text.words == "bubble")))
+                && !(isSchedule
+                    && (text.words.toInt() > 0 || text.words == "bubble" || text.words == "idle")))
                 faults << "a message touches " + text.words;
         for (Rank rank = 0; rank < std::ssize(stage.layout().cards); ++rank)
             if (rank != mark.message->link.from && rank != mark.message->link.to
@@ -391,9 +392,20 @@ private slots:
             const RecordedStep step(scenario);
             const StageScene scene = step.scene();
             for (const Time t : {step.slice.round.begin, step.slice.round.end})
-                QCOMPARE(rowTexts(scene, 3, t).join("").remove("bubble"),
+                QCOMPARE(rowTexts(scene, 3, t).join("").remove("idle"),
                     gpipe ? "123412340" : "112233440");
             QCOMPARE(rowTexts(scene, 3, step.slice.memory[3][6].at).last(), gpipe ? "4" : "1");
+        }
+    }
+
+    /// On slow links, the waits at a row's ends are longer than the bubble that the result states.
+    void onlyFastLinksShowTheBubble() {
+        Scenario scenario = lectureScenario(ArchitectureKind::Pipeline, 4);
+        for (const auto& [latency, label] : {std::pair{0.0, "bubble"}, {5e-3, "idle"}}) {
+            scenario.cluster.bandwidthBitsPerS = 1e10;
+            scenario.cluster.latencyS = latency;
+            const RecordedStep step(scenario);
+            QCOMPARE(rowTexts(step.scene(), 3, step.slice.round.begin).first(), label);
         }
     }
 
