@@ -124,8 +124,8 @@ TEXT
 add_source() {
     tar -C "$root" --sort=name --owner=0 --group=0 --numeric-owner --exclude=node_modules --exclude=__pycache__ \
         --transform "s,^,ringside-$version-source/,S" -I 'xz -9' -cf "$top/source.tar.xz" \
-        .ci .clang-format .clang-tidy .flake8 .github .gitignore ARCHITECTURE.md CITATION.cff CMakeLists.txt \
-        CMakePresets.json LICENSE README.md app engine packaging resources tests translations views
+        .ci .clang-format .clang-tidy .flake8 .github .gitignore ARCHITECTURE.md CHANGELOG.md CITATION.cff \
+        CMakeLists.txt CMakePresets.json LICENSE README.md app engine packaging resources tests translations views
 }
 
 require_old_glibc() {
