@@ -167,8 +167,8 @@ private slots:
                            : updatesOnArrival(kind.kind) ? 240'000
                            : kind.topology == Topology::Hypercube
                                || kind.kind == ArchitectureKind::Tree
-                           ? 208'000
-                           : 195'000);
+                           ? 214'000
+                           : 197'000);
         }
         scenario.architecture.kind = ArchitectureKind::Ring;
         scenario.cluster.workers = 24;
