@@ -90,7 +90,7 @@ NamedPicture namedPicture(std::shared_ptr<const LearningPicture> picture) {
 
 LearningScene learningScene(const NamedPicture& named, const QSizeF& size, bool hasTitle) {
     constexpr double minWidth = 700, minHeight = 470, maxWidth = 1000, maxHeight = 580;
-    constexpr double titleHeight = 30, footHeight = 18;
+    constexpr double titleHeight = 30, footHeight = 20;
     const double scale = std::max(minWidth / size.width(), minHeight / size.height());
     LearningScene learning;
     StageScene& scene = learning.scene;
@@ -101,7 +101,7 @@ LearningScene learningScene(const NamedPicture& named, const QSizeF& size, bool 
     if (hasTitle)
         scene.text({room.topLeft(), QSizeF(room.width(), titleHeight)}, {named.title()},
             {Ink::Text, -1, true});
-    scene.textSize = minTextPixels;
+    scene.textSize = 16;
     const LearningPicture& picture = *named.picture;
     QString stretch = stretchText(picture);
     if (const int all = picture.scenarios[1].cluster.workers;

@@ -300,7 +300,7 @@ private:
 
     void drawKey() {
         constexpr double side = 20;
-        m_scene.textSize = 15;
+        m_scene.textSize = 16;
         double left = m_room.left();
         const double top = m_room.bottom() - keyHeight + 5;
         const auto write = [&](const QString& text) {
