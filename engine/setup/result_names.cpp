@@ -191,7 +191,7 @@ QString ResultNamer::textOf(const std::string& path, const Scenario& one) {
     QString text
         = isKind ? kindName(one, m_options.style) : settingText(path, one, NameStyle::Brief);
     const auto kindOf = [](const Phase& result) { return result.scenario.architecture.kind; };
-    if (isKind && m_options.style == NameStyle::Brief && !one.python
+    if (isKind && m_options.style == NameStyle::Brief && supports(one, Capability::BuiltInMessages)
         && one.architecture.kind == ArchitectureKind::Ps
         && std::ranges::all_of(m_results, hasServers, kindOf)
         && std::ranges::any_of(m_results, updatesOnArrival, kindOf))
