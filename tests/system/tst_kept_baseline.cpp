@@ -3,6 +3,7 @@
 #include "engine/answer/stored_setup.h"
 #include "engine/record/stored_baseline.h"
 #include "engine/scenario/cluster/random_timing.h"
+#include "engine/scenario/equivalence.h"
 #include "engine/scenario/schema/json_text.h"
 #include "engine/scenario/schema/scenario_json.h"
 #include "tests/support/paths.h"
@@ -447,7 +448,9 @@ private slots:
             qInfo("%s: %s", qPrintable(choices.join("; ")), qPrintable(shown.headline()));
             QVERIFY2(!session().failed(), qPrintable(session().reason()));
             verifyFile(session().recordPath(), shown);
-            if (shown.baseline)
+            // Compare does not start measured runs by itself.
+            if (shown.baseline && hasStatedTimes(shown.own.scenario)
+                && hasStatedTimes(shown.baseline->scenario))
                 verifyCompare(shown);
             pairs += shown.baseline.has_value();
             factors += shown.factor.has_value();
