@@ -15,7 +15,7 @@ add_subdirectory(shaping)
 ringside_unit(engine-grading script assignment submissions)
 
 ringside_precompiled_headers(engine-headers <engine/scenario/schema/json_text.h> LINK Qt6::Core nlohmann_json::nlohmann_json)
-ringside_unit(engine-results results simulated prediction library export compare advice explain HEADERS engine-headers)
+ringside_unit(engine-results reasons results simulated prediction library export compare advice explain HEADERS engine-headers)
 ringside_unit(engine-answers words setup answer HEADERS engine-headers)
 ringside_unit(engine-experiments sweep fork import lesson HEADERS engine-headers)
 

@@ -23,7 +23,7 @@ ringside_precompiled_headers(test-headers <QApplication> <QWidget> <QtTest> <fst
 # The suites follow the layers in ARCHITECTURE.md.
 ringside_suite(core house scenario catalog trace theory nn data node collectives strategies REST engine_slow)
 ringside_suite(runtime sim coupling process run hosts hostile REST engine_slow)
-ringside_suite(analysis record results library export compare prediction advice explain sweep fork lesson import python script submissions
+ringside_suite(analysis record reasons results library export compare prediction advice explain sweep fork lesson import python script submissions
   REST engine_slow)
 ringside_suite(engine_slow)
 ringside_suite(system system)

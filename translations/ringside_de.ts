@@ -1259,6 +1259,588 @@
     </message>
 </context>
 <context>
+    <name>Cause</name>
+    <message>
+        <source>%1, saving %2</source>
+        <translation>%1; das spart %2</translation>
+    </message>
+    <message>
+        <source>%1, costing %2</source>
+        <translation>%1; das kostet %2</translation>
+    </message>
+    <message>
+        <source>%1, and %2</source>
+        <translation>%1, und %2</translation>
+    </message>
+    <message>
+        <source>%1, but %2</source>
+        <translation>%1, aber %2</translation>
+    </message>
+    <message>
+        <source>%1 per step</source>
+        <translation>%1 pro Schritt</translation>
+    </message>
+    <message>
+        <source>%1 per epoch</source>
+        <translation>%1 pro Epoche</translation>
+    </message>
+    <message>
+        <source>stragglers hid %1 anyway</source>
+        <translation>Straggler verdeckten ohnehin %1</translation>
+    </message>
+    <message>
+        <source>stragglers hide %1</source>
+        <translation>Straggler verdecken %1</translation>
+    </message>
+    <message>
+        <source>%1 less goes to %2</source>
+        <translation>%1 weniger entfallen auf %2</translation>
+    </message>
+    <message>
+        <source>%1 more goes to %2</source>
+        <translation>%1 mehr entfallen auf %2</translation>
+    </message>
+    <message>
+        <source>%1 less on %2</source>
+        <translation>%1 weniger für %2</translation>
+    </message>
+    <message>
+        <source>%1 more on %2</source>
+        <translation>%1 mehr für %2</translation>
+    </message>
+    <message>
+        <source>a step spends %1</source>
+        <translation>ein Schritt braucht %1</translation>
+    </message>
+    <message>
+        <source>an epoch spends %1</source>
+        <translation>eine Epoche braucht %1</translation>
+    </message>
+    <message>
+        <source>%1, among other changes</source>
+        <translation>%1, neben weiteren Änderungen</translation>
+    </message>
+    <message>
+        <source>%1, at nearly the same time per step</source>
+        <translation>%1, bei fast gleicher Zeit pro Schritt</translation>
+    </message>
+    <message>
+        <source>a step spends %1 on %2 instead of %3</source>
+        <translation>ein Schritt braucht für %2 %1 statt %3</translation>
+    </message>
+    <message>
+        <source>a step spends %1 on %2</source>
+        <translation>ein Schritt braucht %1 für %2</translation>
+    </message>
+    <message>
+        <source>only the baseline spends time on %1</source>
+        <translation>nur die Basis braucht Zeit für %1</translation>
+    </message>
+    <message>
+        <source>a step spends %1 less on %2</source>
+        <translation>ein Schritt braucht %1 weniger für %2</translation>
+    </message>
+    <message>
+        <source>a step spends %1 more on %2</source>
+        <translation>ein Schritt braucht %1 mehr für %2</translation>
+    </message>
+    <message>
+        <source>the slowest worker</source>
+        <translation>den langsamsten Worker</translation>
+    </message>
+    <message>
+        <source>among the workers, a step waits for %1 instead of %2</source>
+        <translation>Worker, auf die ein Schritt wartet: %1 statt %2</translation>
+    </message>
+    <message>
+        <source>nobody waits for %1</source>
+        <translation>niemand wartet auf %1</translation>
+    </message>
+    <message>
+        <source>only its own node waits for %1</source>
+        <translation>nur der eigene Knoten wartet auf %1</translation>
+    </message>
+    <message>
+        <source>every step waits for %1</source>
+        <translation>jeder Schritt wartet auf %1</translation>
+    </message>
+    <message>
+        <source>nobody has to wait for %1</source>
+        <translation>niemand muss auf %1 warten</translation>
+    </message>
+    <message>
+        <source>waiting for %1 adds %2 to a step</source>
+        <translation>das Warten auf %1 verlängert einen Schritt um %2</translation>
+    </message>
+    <message>
+        <source>%1 instead of %2</source>
+        <translation>%1 statt %2</translation>
+    </message>
+    <message>
+        <source>%1 carries %2 per step instead of %3</source>
+        <translation>%1 überträgt %2 pro Schritt statt %3</translation>
+    </message>
+    <message>
+        <source>a worker sends %1 of activations per step instead of %2 of gradients</source>
+        <translation>ein Worker sendet %1 Aktivierungen pro Schritt statt %2 Gradienten</translation>
+    </message>
+    <message>
+        <source>a worker sends %1 per step instead of %2</source>
+        <translation>ein Worker sendet %1 pro Schritt statt %2</translation>
+    </message>
+    <message>
+        <source>every step</source>
+        <translation>in jedem Schritt</translation>
+    </message>
+    <message>
+        <source>every %1 steps</source>
+        <translation>alle %1 Schritte</translation>
+    </message>
+    <message>
+        <source>workers communicate %1 instead of %2</source>
+        <translation>die Worker kommunizieren %1 statt %2</translation>
+    </message>
+    <message>
+        <source>a step has %1 hop instead of %2</source>
+        <translation>ein Schritt hat %1 Hop statt %2</translation>
+    </message>
+    <message>
+        <source>a step has %1 hops instead of %2</source>
+        <translation>ein Schritt hat %1 Hops statt %2</translation>
+    </message>
+    <message>
+        <source>each of a step&apos;s %1 hops has %2 of latency instead of %3</source>
+        <translation>jeder der %1 Hops eines Schritts hat %2 Latenz statt %3</translation>
+    </message>
+    <message>
+        <source>each hop has %1 of latency instead of %2</source>
+        <translation>jeder Hop hat %1 Latenz statt %2</translation>
+    </message>
+    <message>
+        <source>an epoch has %1 step instead of %2</source>
+        <translation>eine Epoche hat %1 Schritt statt %2</translation>
+    </message>
+    <message>
+        <source>an epoch has %1 steps instead of %2</source>
+        <translation>eine Epoche hat %1 Schritte statt %2</translation>
+    </message>
+    <message>
+        <source>a step has %1 tokens instead of %2</source>
+        <translation>ein Schritt hat %1 Tokens statt %2</translation>
+    </message>
+    <message>
+        <source>no part of a step changes notably</source>
+        <translation>kein Teil eines Schritts ändert sich merklich</translation>
+    </message>
+    <message>
+        <source>%1 for the same computation, and each adds %2 of communication</source>
+        <translation>%1 für dieselbe Rechenarbeit, und jeder Schritt braucht %2 für Kommunikation</translation>
+    </message>
+    <message>
+        <source>more messages travel while slow workers still compute</source>
+        <translation>mehr Nachrichten sind unterwegs, während langsame Worker noch rechnen</translation>
+    </message>
+    <message>
+        <source>fewer messages travel while slow workers still compute</source>
+        <translation>weniger Nachrichten sind unterwegs, während langsame Worker noch rechnen</translation>
+    </message>
+    <message>
+        <source>slow workers finish more gradients</source>
+        <translation>langsame Worker schaffen mehr Gradienten</translation>
+    </message>
+    <message>
+        <source>workers take turns, so the server sends to some while it receives from others</source>
+        <translation>die Worker wechseln sich ab, sodass der Server gleichzeitig sendet und empfängt</translation>
+    </message>
+    <message>
+        <source>all workers queue at the server at once, first to push and then to pull</source>
+        <translation>alle Worker stehen zugleich am Server an, erst zum Senden, dann zum Empfangen</translation>
+    </message>
+    <message>
+        <source>each layer&apos;s allreduces join %1 GPUs instead of %2</source>
+        <translation>die Allreduces jeder Schicht verbinden %1 GPUs statt %2</translation>
+    </message>
+    <message>
+        <source>no message crosses the slower links between %1</source>
+        <translation>keine Nachricht passiert die langsameren Links zwischen %1</translation>
+    </message>
+    <message>
+        <source>messages cross the slower links between %1</source>
+        <translation>Nachrichten passieren die langsameren Links zwischen %1</translation>
+    </message>
+    <message>
+        <source>on faster links, the same transfers add %1 to a step instead of %2</source>
+        <translation>auf schnelleren Links verlängern dieselben Übertragungen einen Schritt um %1 statt %2</translation>
+    </message>
+    <message>
+        <source>on slower links, the same transfers add %1 to a step instead of %2</source>
+        <translation>auf langsameren Links verlängern dieselben Übertragungen einen Schritt um %1 statt %2</translation>
+    </message>
+    <message>
+        <source>messages also travel during the forward pass</source>
+        <translation>auch während des Forward-Pass sind Nachrichten unterwegs</translation>
+    </message>
+    <message>
+        <source>no messages travel during the forward pass</source>
+        <translation>während des Forward-Pass sind keine Nachrichten unterwegs</translation>
+    </message>
+    <message>
+        <source>the gradient pays the latency once, and not once per bucket</source>
+        <translation>der Gradient zahlt die Latenz einmal, nicht einmal pro Bucket</translation>
+    </message>
+    <message>
+        <source>each bucket of the gradient pays the latency again</source>
+        <translation>jeder Bucket des Gradienten zahlt die Latenz erneut</translation>
+    </message>
+    <message>
+        <source>workers send and receive at once, instead of pushing and then pulling</source>
+        <translation>die Worker senden und empfangen gleichzeitig statt nacheinander</translation>
+    </message>
+    <message>
+        <source>workers push and then pull, instead of sending and receiving at once</source>
+        <translation>die Worker senden und empfangen nacheinander statt gleichzeitig</translation>
+    </message>
+    <message>
+        <source>GPipe&apos;s forward passes never wait for a gradient to return</source>
+        <translation>Forward-Passes warten bei GPipe nie auf Gradienten</translation>
+    </message>
+    <message>
+        <source>unlike GPipe&apos;s, the forward passes wait for gradients to return</source>
+        <translation>anders als bei GPipe warten die Vorwärtsdurchläufe auf zurückkehrende Gradienten</translation>
+    </message>
+    <message>
+        <source>a GPU has %1 tokens per step instead of %2</source>
+        <translation>eine GPU hat %1 Tokens pro Schritt statt %2</translation>
+    </message>
+    <message>
+        <source>a worker has %1 samples per step instead of %2</source>
+        <translation>ein Worker hat %1 Beispiele pro Schritt statt %2</translation>
+    </message>
+    <message>
+        <source>each GPU multiplies larger matrices, and more efficiently</source>
+        <translation>jede GPU multipliziert größere Matrizen, und das effizienter</translation>
+    </message>
+    <message>
+        <source>each GPU multiplies smaller matrices, and less efficiently</source>
+        <translation>jede GPU multipliziert kleinere Matrizen, und das weniger effizient</translation>
+    </message>
+    <message>
+        <source>sharding leaves each GPU fewer values to sum or update</source>
+        <translation>durch Sharding summiert oder aktualisiert jede GPU weniger Werte</translation>
+    </message>
+    <message>
+        <source>with less sharding, each GPU sums or updates more values</source>
+        <translation>mit weniger Sharding summiert oder aktualisiert jede GPU mehr Werte</translation>
+    </message>
+    <message>
+        <source>%1 micro-batches instead of %2 shrink the pipeline bubble</source>
+        <translation>%1 Mikro-Batches statt %2 verkleinern die Pipeline-Blase</translation>
+    </message>
+    <message>
+        <source>%1 micro-batches instead of %2 widen the pipeline bubble</source>
+        <translation>%1 Mikro-Batches statt %2 vergrößern die Pipeline-Blase</translation>
+    </message>
+    <message>
+        <source>this changes what is learned, not the messages or their timing</source>
+        <translation>das ändert das Gelernte, nicht die Nachrichten oder ihre Zeiten</translation>
+    </message>
+    <message>
+        <source>all workers are equally fast, so there is nobody to skip</source>
+        <translation>alle Worker sind gleich schnell, also wird niemand ausgelassen</translation>
+    </message>
+    <message>
+        <source>this changes which late gradients count, not who waits</source>
+        <translation>das ändert, welche späten Gradienten zählen, nicht wer wartet</translation>
+    </message>
+    <message>
+        <source>with gossip too, the wait for %1 spreads to all workers</source>
+        <translation>auch bei Gossip erfasst das Warten auf %1 alle Worker</translation>
+    </message>
+    <message>
+        <source>slow workers compute while the others queue at the server, which hides their delay</source>
+        <translation>langsame Worker rechnen, während die anderen am Server anstehen; das verdeckt ihre Verspätung</translation>
+    </message>
+    <message>
+        <source>GPipe and 1F1B have the same bubble, but GPipe stores more activations</source>
+        <translation>GPipe und 1F1B haben dieselbe Blase, aber GPipe speichert mehr Aktivierungen</translation>
+    </message>
+    <message>
+        <source>the next forward pass needs the layer that is sent last, so it hides nothing more</source>
+        <translation>der nächste Forward-Pass braucht die zuletzt gesendete Schicht und verdeckt daher nichts</translation>
+    </message>
+    <message>
+        <source>workers take turns on the server&apos;s link, so their own links are the limit</source>
+        <translation>die Worker wechseln sich am Server ab, also begrenzen ihre eigenen Verbindungen</translation>
+    </message>
+    <message>
+        <source>communication adds under 2 % to a step in both</source>
+        <translation>Kommunikation verlängert einen Schritt bei beiden um weniger als 2 %</translation>
+    </message>
+    <message>
+        <source>stragglers hide a part of the difference</source>
+        <translation>Straggler verdecken einen Teil des Unterschieds</translation>
+    </message>
+    <message>
+        <source>less time goes to %1</source>
+        <translation>weniger Zeit entfällt auf %1</translation>
+    </message>
+    <message>
+        <source>more time goes to %1</source>
+        <translation>mehr Zeit entfällt auf %1</translation>
+    </message>
+    <message>
+        <source>late workers compute while the others communicate</source>
+        <translation>späte Worker rechnen, während die anderen kommunizieren</translation>
+    </message>
+    <message>
+        <source>only in the baseline do late workers compute while the others communicate</source>
+        <translation>nur in der Basis rechnen späte Worker, während die anderen kommunizieren</translation>
+    </message>
+    <message>
+        <source>gradients are sent while the backward pass still computes</source>
+        <translation>Gradienten werden schon während des Backward-Pass gesendet</translation>
+    </message>
+    <message>
+        <source>nothing is sent until the backward pass has ended</source>
+        <translation>erst nach dem Backward-Pass wird gesendet</translation>
+    </message>
+    <message>
+        <source>all gradients cross the server&apos;s link: %1 per step instead of %2</source>
+        <translation>alle Gradienten passieren den Link des Servers: %1 pro Schritt statt %2</translation>
+    </message>
+    <message>
+        <source>slow workers finish fewer gradients</source>
+        <translation>langsame Worker schaffen weniger Gradienten</translation>
+    </message>
+    <message>
+        <source>no layer needs tensor allreduces</source>
+        <translation>keine Schicht braucht Tensor-Allreduces</translation>
+    </message>
+    <message>
+        <source>every layer needs allreduces among its %1 GPUs</source>
+        <translation>jede Schicht braucht Allreduces zwischen ihren %1 GPUs</translation>
+    </message>
+    <message>
+        <source>more is sent, but computation hides the additional transfers</source>
+        <translation>es wird mehr gesendet, aber das Rechnen verdeckt die zusätzlichen Übertragungen</translation>
+    </message>
+    <message>
+        <source>less is sent, but the baseline hides its transfers behind computation</source>
+        <translation>es wird weniger gesendet, aber die Basis überträgt während des Rechnens</translation>
+    </message>
+</context>
+<context>
+    <name>CauseLabel</name>
+    <message>
+        <source>%1 (%2) on %3</source>
+        <translation>%1 (%2) für %3</translation>
+    </message>
+    <message>
+        <source>With the baseline in brackets, a step spends %1. That adds up to %2 (%3).</source>
+        <translation>Ein Schritt braucht, mit der Basis in Klammern, %1. Zusammen sind das %2 (%3).</translation>
+    </message>
+    <message>
+        <source>An epoch has %1 (%2) steps, so it takes %3 (%4).</source>
+        <translation>Eine Epoche hat %1 (%2) Schritte, dauert also %3 (%4).</translation>
+    </message>
+    <message>
+        <source>waiting for slow workers</source>
+        <translation>das Warten auf langsame Worker</translation>
+    </message>
+    <message>
+        <source>slow links</source>
+        <translation>langsame Links</translation>
+    </message>
+    <message>
+        <source>packet loss</source>
+        <translation>Paketverlust</translation>
+    </message>
+    <message>
+        <source>jitter</source>
+        <translation>Jitter</translation>
+    </message>
+    <message>
+        <source>transfers</source>
+        <translation>Übertragungen</translation>
+    </message>
+    <message>
+        <source>latency</source>
+        <translation>Latenz</translation>
+    </message>
+    <message>
+        <source>server updates</source>
+        <translation>Server-Updates</translation>
+    </message>
+    <message>
+        <source>compression</source>
+        <translation>Kompression</translation>
+    </message>
+    <message>
+        <source>the pipeline bubble</source>
+        <translation>die Pipeline-Blase</translation>
+    </message>
+    <message>
+        <source>waiting for the largest stage</source>
+        <translation>das Warten auf die größte Stufe</translation>
+    </message>
+    <message>
+        <source>recomputation</source>
+        <translation>Neuberechnung</translation>
+    </message>
+    <message>
+        <source>computation</source>
+        <translation>das Rechnen</translation>
+    </message>
+    <message>
+        <source>Spent on %1, per step</source>
+        <translation>Zeit für %1, pro Schritt</translation>
+    </message>
+    <message>
+        <source>all %1</source>
+        <translation>alle %1</translation>
+    </message>
+    <message>
+        <source>none</source>
+        <translation>keiner</translation>
+    </message>
+    <message>
+        <source>the first</source>
+        <translation>der erste</translation>
+    </message>
+    <message>
+        <source>a random one</source>
+        <translation>ein zufälliger</translation>
+    </message>
+    <message>
+        <source>the first %1</source>
+        <translation>die ersten %1</translation>
+    </message>
+    <message>
+        <source>its neighbours</source>
+        <translation>die Nachbarn</translation>
+    </message>
+    <message>
+        <source>Workers that a step waits for</source>
+        <translation>Worker, auf die ein Schritt wartet</translation>
+    </message>
+    <message>
+        <source>the server&apos;s link</source>
+        <translation>der Link des Servers</translation>
+    </message>
+    <message>
+        <source>a server&apos;s link</source>
+        <translation>der Link eines Servers</translation>
+    </message>
+    <message>
+        <source>a worker&apos;s link</source>
+        <translation>der Link eines Workers</translation>
+    </message>
+    <message>
+        <source>a node&apos;s uplink</source>
+        <translation>der Uplink eines Knotens</translation>
+    </message>
+    <message>
+        <source>a rack&apos;s uplink</source>
+        <translation>der Uplink eines Racks</translation>
+    </message>
+    <message>
+        <source>On the busiest link, per step</source>
+        <translation>Auf dem vollsten Link, pro Schritt</translation>
+    </message>
+    <message>
+        <source>Sent by a worker, per step</source>
+        <translation>Ein Worker sendet pro Schritt</translation>
+    </message>
+    <message>
+        <source>Exchanges in %1 steps</source>
+        <translation>Austausche in %1 Schritten</translation>
+    </message>
+    <message>
+        <source>Hops per step, of %1 each</source>
+        <translation>Hops pro Schritt, zu je %1</translation>
+    </message>
+    <message>
+        <source>Hops per step</source>
+        <translation>Hops pro Schritt</translation>
+    </message>
+    <message>
+        <source>Steps per epoch</source>
+        <translation>Schritte pro Epoche</translation>
+    </message>
+    <message>
+        <source>Tokens per step</source>
+        <translation>Tokens pro Schritt</translation>
+    </message>
+    <message>
+        <source>Time per step</source>
+        <translation>Dauer eines Schritts</translation>
+    </message>
+    <message>
+        <source>Time for %1 samples</source>
+        <translation>Dauer für %1 Beispiele</translation>
+    </message>
+    <message>
+        <source>Memory per GPU</source>
+        <translation>Speicher pro GPU</translation>
+    </message>
+    <message>
+        <source>Model state per worker</source>
+        <translation>Modellzustand pro Worker</translation>
+    </message>
+    <message>
+        <source>Memory per worker</source>
+        <translation>Speicher pro Worker</translation>
+    </message>
+    <message>
+        <source>Other workers that a step waits for</source>
+        <translation>Andere Worker, auf die ein Schritt wartet</translation>
+    </message>
+    <message>
+        <source>GPUs that share a layer</source>
+        <translation>GPUs pro Schicht</translation>
+    </message>
+    <message>
+        <source>nodes</source>
+        <translation>Knoten</translation>
+    </message>
+    <message>
+        <source>racks</source>
+        <translation>Racks</translation>
+    </message>
+    <message>
+        <source>Tokens per GPU and step</source>
+        <translation>Tokens pro GPU und Schritt</translation>
+    </message>
+    <message>
+        <source>Samples per worker and step</source>
+        <translation>Beispiele pro Worker und Schritt</translation>
+    </message>
+    <message>
+        <source>%1: %2 instead of %3</source>
+        <translation>%1: %2 statt %3</translation>
+    </message>
+    <message>
+        <source>Weights, gradients and optimizer state take %1 per GPU instead of %2.</source>
+        <translation>Gewichte, Gradienten und Optimiererzustand belegen %1 pro GPU statt %2.</translation>
+    </message>
+    <message>
+        <source>Activations and buffers take %1 per GPU instead of %2.</source>
+        <translation>Aktivierungen und Puffer belegen %1 pro GPU statt %2.</translation>
+    </message>
+    <message>
+        <source>a worker&apos;s %1</source>
+        <translation>%1 bei einem Worker</translation>
+    </message>
+    <message>
+        <source>an uplink&apos;s %1</source>
+        <translation>%1 auf einem Uplink</translation>
+    </message>
+    <message>
+        <source>a server&apos;s %1</source>
+        <translation>%1 bei einem Server</translation>
+    </message>
+</context>
+<context>
     <name>ChartCatalog</name>
     <message>
         <source>Epoch time</source>
@@ -2215,584 +2797,6 @@
     <message>
         <source>curves shown: %1 of %2</source>
         <translation>gezeigte Kurven: %1 von %2</translation>
-    </message>
-</context>
-<context>
-    <name>DecidingComparison</name>
-    <message>
-        <source>Time per step</source>
-        <translation>Dauer eines Schritts</translation>
-    </message>
-    <message>
-        <source>Memory per GPU</source>
-        <translation>Speicher pro GPU</translation>
-    </message>
-    <message>
-        <source>Model state per worker</source>
-        <translation>Modellzustand pro Worker</translation>
-    </message>
-    <message>
-        <source>Memory per worker</source>
-        <translation>Speicher pro Worker</translation>
-    </message>
-    <message>
-        <source>Steps per epoch</source>
-        <translation>Schritte pro Epoche</translation>
-    </message>
-    <message>
-        <source>GPUs</source>
-        <translation>GPUs</translation>
-    </message>
-    <message>
-        <source>the first %1</source>
-        <translation>die ersten %1</translation>
-    </message>
-    <message>
-        <source>1 at random</source>
-        <translation>1 zufälliger</translation>
-    </message>
-    <message>
-        <source>the first</source>
-        <translation>der erste</translation>
-    </message>
-    <message>
-        <source>all %1</source>
-        <translation>alle %1</translation>
-    </message>
-    <message>
-        <source>Workers that a step waits for</source>
-        <translation>Worker, auf die ein Schritt wartet</translation>
-    </message>
-    <message>
-        <source>Allreduces in %1 steps</source>
-        <translation>Allreduces in %1 Schritten</translation>
-    </message>
-    <message>
-        <source>Hops per step, of %1 each</source>
-        <translation>Hops pro Schritt, zu je %1</translation>
-    </message>
-    <message>
-        <source>Hops per step</source>
-        <translation>Hops pro Schritt</translation>
-    </message>
-    <message>
-        <source>Leaves a node, per step</source>
-        <translation>Verlässt einen Knoten, pro Schritt</translation>
-    </message>
-    <message>
-        <source>Crosses the slow link, per step</source>
-        <translation>Über den langsamen Link, pro Schritt</translation>
-    </message>
-    <message>
-        <source>Sent by a worker, per step</source>
-        <translation>Ein Worker sendet pro Schritt</translation>
-    </message>
-    <message>
-        <source>On the busiest link, per step</source>
-        <translation>Auf dem vollsten Link, pro Schritt</translation>
-    </message>
-    <message>
-        <source>Computation per step</source>
-        <translation>Berechnung pro Schritt</translation>
-    </message>
-    <message>
-        <source>Recomputation per step</source>
-        <translation>Neuberechnung pro Schritt</translation>
-    </message>
-    <message>
-        <source>Compression per step</source>
-        <translation>Kompression pro Schritt</translation>
-    </message>
-    <message>
-        <source>Pipeline bubble per step</source>
-        <translation>Pipeline-Blase pro Schritt</translation>
-    </message>
-    <message>
-        <source>Waiting for the largest stage, per step</source>
-        <translation>Warten auf die größte Stufe, pro Schritt</translation>
-    </message>
-    <message>
-        <source>Server updates per step</source>
-        <translation>Server-Updates pro Schritt</translation>
-    </message>
-    <message>
-        <source>Tensor allreduces per step</source>
-        <translation>Tensor-Allreduces pro Schritt</translation>
-    </message>
-    <message>
-        <source>Latency per step</source>
-        <translation>Latenz pro Schritt</translation>
-    </message>
-    <message>
-        <source>Transfers and queueing at the server, per step</source>
-        <translation>Übertragung und Stau am Server, pro Schritt</translation>
-    </message>
-    <message>
-        <source>Transfer time per step</source>
-        <translation>Übertragungszeit pro Schritt</translation>
-    </message>
-    <message>
-        <source>%1: %2 instead of %3</source>
-        <translation>%1: %2 statt %3</translation>
-    </message>
-    <message>
-        <source>%1 hop</source>
-        <translation>%1 Hop</translation>
-    </message>
-    <message>
-        <source>%1 hops</source>
-        <translation>%1 Hops</translation>
-    </message>
-    <message>
-        <source>only its own</source>
-        <translation>nur der eigene</translation>
-    </message>
-    <message>
-        <source>Gradients that a worker waits for</source>
-        <translation>Gradienten, auf die ein Worker wartet</translation>
-    </message>
-    <message>
-        <source>The slowest worker computes for</source>
-        <translation>Der langsamste Worker rechnet</translation>
-    </message>
-    <message>
-        <source>Time for %1 samples</source>
-        <translation>Dauer für %1 Beispiele</translation>
-    </message>
-    <message>
-        <source>Communication that adds to a step</source>
-        <translation>Kommunikation, die den Schritt verlängert</translation>
-    </message>
-    <message>
-        <source>only its node&apos;s</source>
-        <translation>nur der seines Knotens</translation>
-    </message>
-</context>
-<context>
-    <name>Difference</name>
-    <message>
-        <source>the slowest worker</source>
-        <translation>den langsamsten Worker</translation>
-    </message>
-    <message>
-        <source>%1, and %2</source>
-        <translation>%1, und %2</translation>
-    </message>
-    <message>
-        <source>communication adds under 2 % to a step in both</source>
-        <translation>Kommunikation verlängert einen Schritt bei beiden um weniger als 2 %</translation>
-    </message>
-    <message>
-        <source>a step takes %1 in both</source>
-        <translation>ein Schritt dauert bei beiden %1</translation>
-    </message>
-    <message>
-        <source>computation takes %1</source>
-        <translation>das Rechnen dauert %1</translation>
-    </message>
-    <message>
-        <source>recomputation adds %1</source>
-        <translation>die Neuberechnung kostet %1</translation>
-    </message>
-    <message>
-        <source>the pipeline bubble adds %1</source>
-        <translation>die Pipeline-Blase kostet %1</translation>
-    </message>
-    <message>
-        <source>server updates add %1</source>
-        <translation>Server-Updates kosten %1</translation>
-    </message>
-    <message>
-        <source>tensor allreduces add %1</source>
-        <translation>Tensor-Allreduces kosten %1</translation>
-    </message>
-    <message>
-        <source>slow workers add %1</source>
-        <translation>langsame Worker kosten %1</translation>
-    </message>
-    <message>
-        <source>a step takes %1 instead of %2</source>
-        <translation>ein Schritt dauert %1 statt %2</translation>
-    </message>
-    <message>
-        <source>%1 per step</source>
-        <translation>%1 pro Schritt</translation>
-    </message>
-    <message>
-        <source>%1 per step instead of %2</source>
-        <translation>%1 pro Schritt statt %2</translation>
-    </message>
-    <message>
-        <source>A global batch of %1 instead of %2</source>
-        <translation>Ein globaler Batch von %1 statt %2</translation>
-    </message>
-    <message>
-        <source>%1 steps per epoch instead of %2</source>
-        <translation>%1 Schritte pro Epoche statt %2</translation>
-    </message>
-    <message>
-        <source>%1, although a single worker never waits</source>
-        <translation>%1, obwohl ein einzelner Worker nie wartet</translation>
-    </message>
-    <message>
-        <source>%1, at nearly the same time per step</source>
-        <translation>%1, bei fast gleicher Zeit pro Schritt</translation>
-    </message>
-    <message>
-        <source>%1, but %2</source>
-        <translation>%1, aber %2</translation>
-    </message>
-    <message>
-        <source>this changes what is learned, not the messages or their timing</source>
-        <translation>das ändert das Gelernte, nicht die Nachrichten oder ihre Zeiten</translation>
-    </message>
-    <message>
-        <source>all workers are equally fast, so there is nobody to skip</source>
-        <translation>alle Worker sind gleich schnell, also wird niemand ausgelassen</translation>
-    </message>
-    <message>
-        <source>this changes which late gradients count, not who waits</source>
-        <translation>das ändert, welche späten Gradienten zählen, nicht wer wartet</translation>
-    </message>
-    <message>
-        <source>%1 instead of %2</source>
-        <translation>%1 statt %2</translation>
-    </message>
-    <message>
-        <source>the others wait for %1, which adds %2 to a step of %3</source>
-        <translation>die anderen warten auf %1, was einen Schritt von %3 um %2 verlängert</translation>
-    </message>
-    <message>
-        <source>a round waits for %1 workers instead of %2</source>
-        <translation>eine Runde wartet auf %1 Worker statt auf %2</translation>
-    </message>
-    <message>
-        <source>the others always wait for %1</source>
-        <translation>die anderen warten immer auf %1</translation>
-    </message>
-    <message>
-        <source>nobody waits for %1</source>
-        <translation>niemand wartet auf %1</translation>
-    </message>
-    <message>
-        <source>a round waits for the first %1 workers, not for %2</source>
-        <translation>eine Runde wartet auf die ersten %1 Worker, nicht auf %2</translation>
-    </message>
-    <message>
-        <source>not every step waits for all workers, so delays partly even out</source>
-        <translation>nicht jeder Schritt wartet auf alle Worker, daher gleichen sich Verzögerungen teils aus</translation>
-    </message>
-    <message>
-        <source>each of a step&apos;s %1 hops has %2 of latency instead of %3</source>
-        <translation>jeder der %1 Hops eines Schritts hat %2 Latenz statt %3</translation>
-    </message>
-    <message>
-        <source>%1; computation stays at %2</source>
-        <translation>%1; das Rechnen bleibt bei %2</translation>
-    </message>
-    <message>
-        <source>gossip sends weights during the whole step, without waiting for the backward pass</source>
-        <translation>Gossip sendet Gewichte während des ganzen Schritts, ohne auf den Backward-Pass zu warten</translation>
-    </message>
-    <message>
-        <source>the next forward pass needs the layer that is sent last, so it hides nothing more</source>
-        <translation>der nächste Forward-Pass braucht die zuletzt gesendete Schicht und verdeckt daher nichts</translation>
-    </message>
-    <message>
-        <source>computation hides all %1 of communication per step</source>
-        <translation>das Rechnen verdeckt die ganzen %1 Kommunikation pro Schritt</translation>
-    </message>
-    <message>
-        <source>computation hides %1 of the %2 of communication per step</source>
-        <translation>das Rechnen verdeckt %1 von %2 Kommunikation pro Schritt</translation>
-    </message>
-    <message>
-        <source>every step</source>
-        <translation>in jedem Schritt</translation>
-    </message>
-    <message>
-        <source>every %1 steps</source>
-        <translation>alle %1 Schritte</translation>
-    </message>
-    <message>
-        <source>workers communicate %1 instead of %2</source>
-        <translation>die Worker kommunizieren %1 statt %2</translation>
-    </message>
-    <message>
-        <source>workers take turns on the server&apos;s link, so their own links are the limit</source>
-        <translation>die Worker wechseln sich am Server ab, also begrenzen ihre eigenen Verbindungen</translation>
-    </message>
-    <message>
-        <source>workers take turns, so the server sends to some while it receives from others</source>
-        <translation>die Worker wechseln sich ab, sodass der Server gleichzeitig sendet und empfängt</translation>
-    </message>
-    <message>
-        <source>all workers queue at the server at once, first to push and then to pull</source>
-        <translation>alle Worker stehen zugleich am Server an, erst zum Senden, dann zum Empfangen</translation>
-    </message>
-    <message>
-        <source>1 gradient</source>
-        <translation>1 Gradienten</translation>
-    </message>
-    <message>
-        <source>%1 gradients</source>
-        <translation>%1 Gradienten</translation>
-    </message>
-    <message>
-        <source>the server&apos;s link carries %1 per step</source>
-        <translation>der Server empfängt %1 pro Schritt</translation>
-    </message>
-    <message>
-        <source>a server&apos;s link carries %1 per step</source>
-        <translation>ein Server empfängt %1 pro Schritt</translation>
-    </message>
-    <message>
-        <source>%1; a baseline worker sends %2</source>
-        <translation>%1; ein Worker der Vergleichsbasis sendet %2</translation>
-    </message>
-    <message>
-        <source>each worker sends %1, whereas %2</source>
-        <translation>jeder Worker sendet %1; %2</translation>
-    </message>
-    <message>
-        <source>a worker sends %1 of activations per step instead of %2 of gradients</source>
-        <translation>ein Worker sendet %1 Aktivierungen pro Schritt statt %2 Gradienten</translation>
-    </message>
-    <message>
-        <source>%1 hop instead of %2</source>
-        <translation>%1 Hop statt %2</translation>
-    </message>
-    <message>
-        <source>%1 hops instead of %2</source>
-        <translation>%1 Hops statt %2</translation>
-    </message>
-    <message>
-        <source>%1, but computation hides the difference</source>
-        <translation>%1, aber das Rechnen verdeckt den Unterschied</translation>
-    </message>
-    <message>
-        <source>waiting for the largest stage adds %1</source>
-        <translation>das Warten auf die größte Stufe kostet %1</translation>
-    </message>
-    <message>
-        <source>%1 step per epoch instead of %2</source>
-        <translation>%1 Schritt pro Epoche statt %2</translation>
-    </message>
-    <message>
-        <source>%1, with %2 of communication per step</source>
-        <translation>%1, mit %2 Kommunikation pro Schritt</translation>
-    </message>
-    <message>
-        <source>the messages are the same, so communication takes %1 of a step instead of %2</source>
-        <translation>die Nachrichten sind gleich, also braucht Kommunikation %1 eines Schritts statt %2</translation>
-    </message>
-    <message>
-        <source>late workers compute while the others queue at the server, which hides the delay</source>
-        <translation>späte Worker rechnen, während die anderen am Server anstehen, was die Verzögerung verdeckt</translation>
-    </message>
-    <message>
-        <source>with gossip too, the wait for %1 spreads to all workers</source>
-        <translation>auch bei Gossip erfasst das Warten auf %1 alle Worker</translation>
-    </message>
-    <message>
-        <source>a server returns the weights uncompressed, to each of %1 workers</source>
-        <translation>ein Server sendet die Gewichte unkomprimiert an jeden der %1 Worker zurück</translation>
-    </message>
-    <message>
-        <source>%1, but the weights return uncompressed</source>
-        <translation>%1, aber die Gewichte kommen unkomprimiert zurück</translation>
-    </message>
-    <message>
-        <source>latency is a negligible part of a step in both</source>
-        <translation>die Latenz ist in beiden Fällen ein vernachlässigbarer Teil eines Schritts</translation>
-    </message>
-    <message>
-        <source>workers reach the server at different times, so its link is idle less often</source>
-        <translation>die Worker erreichen den Server zu verschiedenen Zeiten, sodass seine Verbindung seltener ungenutzt ist</translation>
-    </message>
-    <message>
-        <source>GPipe and 1F1B have the same bubble, but GPipe stores more activations</source>
-        <translation>GPipe und 1F1B haben dieselbe Blase, aber GPipe speichert mehr Aktivierungen</translation>
-    </message>
-    <message>
-        <source>%1; waiting for %2 still adds %3</source>
-        <translation>%1; das Warten auf %2 kostet weiterhin %3</translation>
-    </message>
-    <message>
-        <source>%1 per step in the baseline, and almost nothing here</source>
-        <translation>%1 pro Schritt bei der Vergleichsbasis und hier fast nichts</translation>
-    </message>
-    <message>
-        <source>only this setup overlaps communication, which hides %1 per step</source>
-        <translation>nur dieses Setup überlappt die Kommunikation, was %1 pro Schritt verdeckt</translation>
-    </message>
-    <message>
-        <source>only the baseline overlaps communication, which hides %1 per step</source>
-        <translation>nur die Vergleichsbasis überlappt die Kommunikation, was %1 pro Schritt verdeckt</translation>
-    </message>
-    <message>
-        <source>in the baseline, %1</source>
-        <translation>bei der Vergleichsbasis gilt: %1</translation>
-    </message>
-    <message>
-        <source>overlap costs %1 per step, because each bucket pays the latency again</source>
-        <translation>die Überlappung kostet %1 pro Schritt, weil jeder Bucket die Latenz erneut zahlt</translation>
-    </message>
-    <message>
-        <source>%1, so %2</source>
-        <translation>%1: %2</translation>
-    </message>
-    <message>
-        <source>%1; also, %2</source>
-        <translation>%1; außerdem: %2</translation>
-    </message>
-    <message>
-        <source>%1; on the other hand, %2</source>
-        <translation>%1; andererseits: %2</translation>
-    </message>
-    <message>
-        <source>latency, jitter and packet loss add %1</source>
-        <translation>Latenz, Jitter und Paketverlust kosten %1</translation>
-    </message>
-    <message>
-        <source>latency adds %1</source>
-        <translation>die Latenz kostet %1</translation>
-    </message>
-    <message>
-        <source>transfers add %1</source>
-        <translation>die Übertragung kostet %1</translation>
-    </message>
-    <message>
-        <source>each layer is split across nodes</source>
-        <translation>jede Schicht ist auf mehrere Knoten verteilt</translation>
-    </message>
-    <message>
-        <source>GPipe&apos;s forward passes never wait for a gradient to return</source>
-        <translation>Forward-Passes warten bei GPipe nie auf Gradienten</translation>
-    </message>
-    <message>
-        <source>a round starts as soon as one worker is ready</source>
-        <translation>eine Runde beginnt, sobald ein Worker fertig ist</translation>
-    </message>
-    <message>
-        <source>with a server, the pull follows the push, whereas peers send and receive at once</source>
-        <translation>beim Server folgt der Pull auf den Push, während Peers zugleich senden und empfangen</translation>
-    </message>
-    <message>
-        <source>a worker sends %1 instead of %2</source>
-        <translation>ein Worker sendet %1 statt %2</translation>
-    </message>
-    <message>
-        <source>%1 leave each node instead of %2</source>
-        <translation>%1 verlassen jeden Knoten statt %2</translation>
-    </message>
-    <message>
-        <source>%1 leave each rack instead of %2</source>
-        <translation>%1 verlassen jedes Rack statt %2</translation>
-    </message>
-    <message>
-        <source>with such large chunks, the tree&apos;s levels send one after the other</source>
-        <translation>bei so großen Chunks senden die Ebenen des Baums nacheinander</translation>
-    </message>
-    <message>
-        <source>communication, including jitter and packet loss, adds %1</source>
-        <translation>Kommunikation kostet samt Jitter und Paketverlust %1</translation>
-    </message>
-    <message>
-        <source>each GPU multiplies smaller matrices, and less efficiently</source>
-        <translation>jede GPU multipliziert kleinere Matrizen, und das weniger effizient</translation>
-    </message>
-    <message>
-        <source>each layer is split across %1 GPUs instead of %2</source>
-        <translation>jede Schicht ist auf %1 GPUs verteilt statt auf %2</translation>
-    </message>
-    <message>
-        <source>each GPU multiplies larger matrices, and more efficiently</source>
-        <translation>jede GPU multipliziert größere Matrizen, und das effizienter</translation>
-    </message>
-    <message>
-        <source>a round waits for one random worker, which is sometimes but not always %1</source>
-        <translation>eine Runde wartet auf einen zufälligen Worker, also manchmal, aber nicht immer auf %1</translation>
-    </message>
-    <message>
-        <source>some messages travel while slow workers still compute</source>
-        <translation>einige Nachrichten laufen, während langsame Worker noch rechnen</translation>
-    </message>
-    <message>
-        <source>compressing and decoding take %1</source>
-        <translation>Komprimieren und Decodieren dauern %1</translation>
-    </message>
-    <message>
-        <source>late workers compute while others communicate, which shortens an epoch by %1</source>
-        <translation>späte Worker rechnen, während andere kommunizieren; das verkürzt eine Epoche um %1</translation>
-    </message>
-    <message>
-        <source>slow workers finish fewer gradients, which lengthens an epoch by %1</source>
-        <translation>langsame Worker liefern weniger Gradienten; das verlängert eine Epoche um %1</translation>
-    </message>
-    <message>
-        <source>%1 workers share each uplink</source>
-        <translation>%1 Worker teilen sich jeden Uplink</translation>
-    </message>
-    <message>
-        <source>with less sharding, each GPU sums or updates more values</source>
-        <translation>mit weniger Sharding summiert oder aktualisiert jede GPU mehr Werte</translation>
-    </message>
-    <message>
-        <source>sharding leaves each GPU fewer values to sum or update</source>
-        <translation>durch Sharding summiert oder aktualisiert jede GPU weniger Werte</translation>
-    </message>
-    <message>
-        <source>each layer&apos;s collectives have more hops, so communication adds %1 per step instead of %2</source>
-        <translation>die kollektiven Operationen jeder Schicht haben mehr Hops, daher kostet die Kommunikation %1 pro Schritt statt %2</translation>
-    </message>
-    <message>
-        <source>unlike GPipe&apos;s, the forward passes wait for gradients to return</source>
-        <translation>anders als bei GPipe warten die Vorwärtsdurchläufe auf zurückkehrende Gradienten</translation>
-    </message>
-    <message>
-        <source>only the GPUs that sum their gradients with %1 wait for it</source>
-        <translation>nur die GPUs, die ihre Gradienten mit %1 summieren, warten darauf</translation>
-    </message>
-    <message>
-        <source>a node waits for its slowest GPU, which lengthens an epoch by %1</source>
-        <translation>ein Knoten wartet auf seine langsamste GPU, was eine Epoche um %1 verlängert</translation>
-    </message>
-    <message>
-        <source>ZeRO gathers %1-bit weights, but DDP only has %2-bit gradients, so a worker sends %3 instead of %4</source>
-        <translation>ZeRO sammelt Gewichte mit %1 Bit ein, DDP hat aber nur Gradienten mit %2 Bit, sodass ein Worker %3 statt %4 sendet</translation>
-    </message>
-    <message>
-        <source>nodes push their summed gradients in turn, so the server sends while it receives; staleness counts nodes</source>
-        <translation>die Knoten senden ihre summierten Gradienten nacheinander, sodass der Server zugleich sendet und empfängt; die Staleness zählt Knoten</translation>
-    </message>
-    <message>
-        <source>a server returns the weights uncompressed, to each of %1 nodes</source>
-        <translation>ein Server sendet die Gewichte unkomprimiert an jeden der %1 Knoten zurück</translation>
-    </message>
-    <message>
-        <source>%1, summed within nodes</source>
-        <translation>%1, innerhalb der Knoten summiert</translation>
-    </message>
-    <message>
-        <source>a server has its own rack, so all of its %1 gradients per step cross an uplink</source>
-        <translation>ein Server hat ein eigenes Rack, sodass alle seine %1 Gradienten pro Schritt einen Uplink passieren</translation>
-    </message>
-    <message>
-        <source>pushes overlap both the backward pass and the returning weights, which saves %1 per step</source>
-        <translation>die Pushes überlappen sowohl den Rückwärtsdurchlauf als auch die zurückkehrenden Gewichte; das spart %1 pro Schritt</translation>
-    </message>
-    <message>
-        <source>the next forward pass hides a further %1</source>
-        <translation>der nächste Vorwärtsdurchlauf verdeckt weitere %1</translation>
-    </message>
-    <message>
-        <source>%1; ZeRO also sends during the forward pass</source>
-        <translation>%1; ZeRO sendet außerdem während des Vorwärtsdurchlaufs</translation>
-    </message>
-    <message>
-        <source>the workers&apos; own links limit the gain</source>
-        <translation>die eigenen Links der Worker begrenzen den Gewinn</translation>
     </message>
 </context>
 <context>
@@ -17267,30 +17271,6 @@
         <translation>%1, maßstabsgetreu</translation>
     </message>
     <message>
-        <source>mean shares of %1</source>
-        <translation>mittlere Anteile von %1</translation>
-    </message>
-    <message>
-        <source>%1 sends nothing</source>
-        <translation>%1 sendet nichts</translation>
-    </message>
-    <message>
-        <source>%1 sends %2</source>
-        <translation>%1 sendet %2</translation>
-    </message>
-    <message>
-        <source>1 hop</source>
-        <translation>1 Hop</translation>
-    </message>
-    <message>
-        <source>%1 hops</source>
-        <translation>%1 Hops</translation>
-    </message>
-    <message>
-        <source>%1 of %2; %3</source>
-        <translation>%1 zu %2; %3</translation>
-    </message>
-    <message>
         <source>Baseline</source>
         <translation>Vergleichsbasis</translation>
     </message>
@@ -17315,32 +17295,8 @@
         <translation>%1: %2, davon %3 Rechnen, %4 Senden und %5 Warten (%6)</translation>
     </message>
     <message>
-        <source>%1 leave a node, over the slower link</source>
-        <translation>%1 verlassen einen Knoten, über den langsameren Link</translation>
-    </message>
-    <message>
-        <source>%1 leave a node</source>
-        <translation>%1 verlassen einen Knoten</translation>
-    </message>
-    <message>
-        <source>%1 queue at a server</source>
-        <translation>%1 stauen sich an einem Server</translation>
-    </message>
-    <message>
-        <source>%1 of %2</source>
-        <translation>%1 zu %2</translation>
-    </message>
-    <message>
-        <source>%1 leave a rack</source>
-        <translation>%1 verlassen ein Rack</translation>
-    </message>
-    <message>
         <source>%1 (baseline)</source>
         <translation>%1 (Basis)</translation>
-    </message>
-    <message>
-        <source>Waited (s): %1</source>
-        <translation>Gewartet (s): %1</translation>
     </message>
     <message>
         <source>The price: a longer step</source>
@@ -17355,24 +17311,8 @@
         <translation>Warteschlange</translation>
     </message>
     <message>
-        <source>%1 s</source>
-        <translation>%1 s</translation>
-    </message>
-    <message>
-        <source>%1 to %2 s</source>
-        <translation>%1 bis %2 s</translation>
-    </message>
-    <message>
-        <source>Each worker waited %1 (baseline: %2)</source>
-        <translation>Wartezeit je Worker: %1 (Basis: %2)</translation>
-    </message>
-    <message>
-        <source>Waited %1 (baseline: %2)</source>
-        <translation>Gewartet: %1 (Basis: %2)</translation>
-    </message>
-    <message>
-        <source>Each worker has waited %1</source>
-        <translation>Jeder Worker hat %1 gewartet</translation>
+        <source>%1, on average</source>
+        <translation>%1, im Mittel</translation>
     </message>
 </context>
 <context>
@@ -19398,16 +19338,16 @@ Kein einzelner Worker war Letzter.</translation>
         <translation>%1 Schichten</translation>
     </message>
     <message>
-        <source>Try %1.</source>
-        <translation>Ausprobieren: %1.</translation>
-    </message>
-    <message>
         <source>layers of width %1</source>
         <translation>Schichten der Breite %1</translation>
     </message>
     <message>
         <source>a latency of %1</source>
         <translation>eine Latenz von %1</translation>
+    </message>
+    <message>
+        <source>Try %1 to see it win.</source>
+        <translation>Hier gewinnt es: %1.</translation>
     </message>
 </context>
 <context>
@@ -20590,16 +20530,28 @@ Quadrat: verworfen. Unterstrichen: Ergebnis verworfen. Getönte Spalte: volle Ru
         <translation>Frage wählen …</translation>
     </message>
     <message>
-        <source>Show the whole answer, its calculation and the equations</source>
-        <translation>Die ganze Antwort, ihre Rechnung und die Gleichungen zeigen</translation>
-    </message>
-    <message>
         <source>No answer without training</source>
         <translation>Keine Antwort ohne Training</translation>
     </message>
     <message>
         <source>Points appear as they are trained.</source>
         <translation>Punkte erscheinen, sobald sie trainiert sind.</translation>
+    </message>
+    <message>
+        <source>Equations</source>
+        <translation>Gleichungen</translation>
+    </message>
+    <message>
+        <source>Show the whole answer and its calculation</source>
+        <translation>Zeigt die ganze Antwort und ihre Berechnung</translation>
+    </message>
+    <message>
+        <source>Show the corrected equation beside that of the first paper</source>
+        <translation>Zeigt die korrigierte Gleichung neben der des ersten Papers</translation>
+    </message>
+    <message>
+        <source>At the marked point:</source>
+        <translation>Am markierten Punkt:</translation>
     </message>
 </context>
 <context>
@@ -25611,16 +25563,20 @@ bei %2</translation>
         <translation>%1 (Basis)</translation>
     </message>
     <message>
-        <source>Waited after the change: %1 → this run</source>
-        <translation>Seit der Änderung gewartet: %1 → dieser Lauf</translation>
+        <source>Waited in %2 steps after the change: %1 → this run</source>
+        <translation>Gewartet in %2 Schritten seit der Änderung: %1 → dieser Lauf</translation>
     </message>
     <message>
-        <source>Waited: %1 → this run</source>
-        <translation>Gewartet: %1 → dieser Lauf</translation>
+        <source>Waited in %2 steps: %1 → this run</source>
+        <translation>Gewartet in %2 Schritten: %1 → dieser Lauf</translation>
     </message>
     <message>
-        <source>Waited: baseline → this run</source>
-        <translation>Gewartet: Basis → dieser Lauf</translation>
+        <source>Waited in %1 steps: baseline → this run</source>
+        <translation>Gewartet in %1 Schritten: Basis → dieser Lauf</translation>
+    </message>
+    <message>
+        <source>Waited in %1 steps</source>
+        <translation>Gewartet in %1 Schritten</translation>
     </message>
 </context>
 <context>

@@ -39,6 +39,11 @@ SetupAnswer englishAnswer(const ComparedRun& run, const ComparedRun* first) {
     return runAnswer(run, first);
 }
 
+QString notesOf(SetupAnswer answer) {
+    answer.cause.clear();
+    return answer.explanation();
+}
+
 /// Empty unless the run has several phases, and a complete step.
 QString meanOverPhases(const ComparedRun& run) {
     const Scenario& scenario = run.result.scenario;
@@ -62,8 +67,8 @@ std::string answerLines(const ComparedRun& run, const ComparedRun* first) {
         phase = QStringLiteral("the result is for the time %1; %2")
                     .arg(QString::fromStdString(phaseSpanText(*run.phase())), mean);
     return labelledLine("memory: ", first ? QString() : gpuMemoryText(answer.own.scenario))
-        + labelledLine("result: ", headline) + labelledLine("verdict: ", answer.explanation())
-        + labelledLine("phase: ", phase);
+        + labelledLine("result: ", headline) + labelledLine("verdict: ", answer.cause)
+        + labelledLine("note: ", notesOf(answer)) + labelledLine("phase: ", phase);
 }
 
 std::string priceLines(const ComparedRun& run, const std::function<bool()>& keepGoing) {
@@ -82,7 +87,7 @@ nlohmann::ordered_json answerJson(const ComparedRun& run, const ComparedRun* fir
     using Json = nlohmann::ordered_json;
     const SetupAnswer answer = englishAnswer(run, first);
     return {{"headline", standaloneHeadline(answer).toStdString()},
-        {"cause", answer.cause.toStdString()},
+        {"cause", answer.cause.toStdString()}, {"note", notesOf(answer).toStdString()},
         {"baseline", answer.baseline ? Json(answer.baseline->name.toStdString()) : Json()},
         {"factor", answer.factor ? Json(*answer.factor) : Json()}};
 }

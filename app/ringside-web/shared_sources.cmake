@@ -1,7 +1,7 @@
 # The sources that the desktop and the browser share. They may use only the part of Qt that qt/ provides.
 
 # shared_module(FOLDER [EXCEPT NAME...]) takes a whole module, so that new files need no entry here.
-foreach(module catalog collectives nn node scenario setup sim strategies theory trace)
+foreach(module catalog collectives nn node reasons scenario setup sim strategies theory trace)
   shared_module(engine/${module})
 endforeach()
 shared_module(engine/words EXCEPT error_json)

@@ -151,7 +151,7 @@ SetupAnswer modelTestAnswer(std::span<const ModelTestPoint> all) {
               "The order held in %1 of %2 pairs whose predictions differ by over a tenth.")
               .arg(QString::number(order.pairs - order.failures), QString::number(order.pairs));
     const QStringList sentences{order.firstFailure, leftOutText(all),
-        worstPointText(worstPoint(points)), slowdownText(points), details};
+        worstPointText(worstPoint(points)), slowdownText(points)};
     return {.lead = withOrder(error, order),
         .cause = sentences.join(u' ').simplified(),
         .details = details};

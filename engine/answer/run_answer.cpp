@@ -1,16 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/answer/run_answer.h"
 
-#include "engine/answer/difference.h"
 #include "engine/answer/price.h"
 #include "engine/answer/run_baseline.h"
-#include "engine/answer/win_hint.h"
 #include "engine/compare/compared_run.h"
 #include "engine/scenario/sample_count.h"
 #include "engine/scenario/workload.h"
 #include "engine/words/disturbance_words.h"
 #include "engine/words/number_text.h"
-#include "engine/words/verdict_words.h"
 
 #include <QCoreApplication>
 #include <QRegularExpression>
@@ -55,6 +52,7 @@ PhaseResult recordedResult(const ComparedRun& run, const ComparedPhase* phase) {
     result.isMeasured = run.result.run.kind == RunKind::Measured;
     result.run = &run.result.run;
     result.isOpened = true;
+    result.isWholeRun = !phase && run.result.end.outcome == Outcome::Finished && run.result.ended;
     const RunMetrics metrics = phase ? phase->metrics : runMetrics(run.result);
     double seconds
         = isTimedPerStep(result.phase.scenario) ? metrics.stepSeconds : metrics.wholeEpochSeconds;
@@ -65,6 +63,15 @@ PhaseResult recordedResult(const ComparedRun& run, const ComparedPhase* phase) {
     if (seconds > 0)
         result.seconds = seconds;
     return result;
+}
+
+/// A run that is shorter than an epoch has no epoch time of its own, and its mean step includes
+/// the start-up. If the simulator reproduces it, the prediction is the better extrapolation.
+bool isOnlyASample(const PhaseResult& result) {
+    const Scenario& scenario = result.phase.scenario;
+    return result.isWholeRun && result.run && !result.isMeasured && result.verdict
+        && result.verdict->isReproduced && !result.run->fork && simulationInput(scenario)
+        && (result.run->steps < result.run->stepsPerEpoch || isTimedPerStep(scenario));
 }
 
 bool isRunReproduced(const ComparedRun& run) {
@@ -129,22 +136,6 @@ AnswerQuestion questionOfOneRun(const ComparedRun& run) {
     AnswerQuestion question = questionOfPhase(own, *setup);
     question.setup = std::move(setup);
     return question;
-}
-
-SimulatedAnswer simulateQuestion(const AnswerQuestion& question, const AnswerEstimator& estimate) {
-    const std::optional<ModelInput>&own = question.ownInput, &other = question.baselineInput;
-    SimulatedAnswer found;
-    if (own && !question.keepsOwnTime)
-        found.own = timeOfEstimate(own->scenario, estimate(*own));
-    if (other && question.baselineTime != BaselineTime::OfRun)
-        found.other = timeOfEstimate(other->scenario, estimate(*other));
-    if (own && other)
-        found.difference = setupDifference(*own, *other, estimate);
-    if (own && other && question.setup)
-        found.hint = winHint(*question.setup, estimate);
-    if (own && !question.facts.verdict)
-        found.verdict = simulatedVerdict(*own);
-    return found;
 }
 
 /// Whether the run's verdict is about another period than the headline, and must name it.
@@ -213,21 +204,21 @@ SetupAnswer runAnswer(
     if (hasFailed(run) || (first && hasFailed(*first)))
         return answerWithFailure(run, first);
     const AnswerQuestion question = first ? questionOfTwoRuns(run, *first) : questionOfOneRun(run);
-    SetupAnswer answer = answerOfQuestion(question, simulateQuestion(question, estimate));
-    if (!first && answer.own.fits && result.verdict
+    SetupAnswer answer = answerOfQuestion(question, simulateAnswer(question.inputs(), estimate));
+    if (!first && answer.own.fits && result.verdict && (question.keepsOwnTime || !question.ownInput)
         && needsOwnVerdict(run, question.facts, *result.verdict)) {
         // After a fault, the headline's factor is the cost that the verdict cannot give.
         const bool hasCost = answer.factor && result.verdict->kind == RunVerdict::Kind::Disrupted;
-        answer.cause = ((hasCost ? periodNote(run) : verdictWords(*result.verdict)) + u' '
-            + question.facts.note)
-                           .simplified();
-        answer.details.clear();
+        if (hasCost)
+            answer.cause = periodNote(run);
+        else
+            takeVerdict(answer, *result.verdict);
     }
     if (first)
-        answer.cause = QStringList{disturbedBaselineNote(first->result.run), periodNote(run),
-            periodNote(*first, true), answer.cause}
-                           .join(u' ')
-                           .simplified();
+        answer.note = QStringList{disturbedBaselineNote(first->result.run), periodNote(run),
+            periodNote(*first, true), answer.note}
+                          .join(u' ')
+                          .simplified();
     return answer;
 }
 
@@ -247,8 +238,8 @@ QString standaloneHeadline(const SetupAnswer& answer) {
 
 QString answerParagraph(const SetupAnswer& answer) {
     const QString headline = standaloneHeadline(answer);
-    return QStringList{
-        headline.isEmpty() ? headline : headline + u'.', answer.cause, answer.hint.condition}
+    return QStringList{headline.isEmpty() ? headline : headline + u'.', answer.cause, answer.note,
+        answer.details, answer.hint.condition}
         .join(u' ')
         .simplified();
 }
@@ -263,7 +254,7 @@ AnswerQuestion questionOfPhase(const PhaseResult& own, const ComparedSetup& setu
         facts.verdict = own.verdict;
     if (own.run && own.run->hasShapedLinks())
         facts.note += u' ' + shapedRunNote(*own.run);
-    question.keepsOwnTime = own.isOpened && own.seconds && !own.illustration;
+    question.keepsOwnTime = own.isOpened && own.seconds && !own.illustration && !isOnlyASample(own);
     if (const StoredBaseline* stored = own.storedBaseline; stored && stored->seconds
         && setup.baseline && haveSameSettings(stored->scenario, setup.baseline->scenario)) {
         facts.other = {stored->seconds};
@@ -280,8 +271,10 @@ AnswerQuestion questionOfPhase(const PhaseResult& own, const ComparedSetup& setu
 
 void keepTimesOfRuns(
     AnswerQuestion& question, const ComparedRun& own, const ComparedRun& baseline) {
-    question.keepsOwnTime = true;
-    question.baselineTime = BaselineTime::OfRun;
+    question.keepsOwnTime = !isOnlyASample(recordedResult(own, own.phase()));
+    question.baselineTime = isOnlyASample(recordedResult(baseline, baseline.phase()))
+        ? BaselineTime::Simulated
+        : BaselineTime::OfRun;
     question.facts.isBaselineReproduced = isRunReproduced(baseline);
     if (!isRunReproduced(own) || !isRunReproduced(baseline))
         question.ownInput = question.baselineInput = std::nullopt;
@@ -314,16 +307,10 @@ SetupAnswer answerOfQuestion(const AnswerQuestion& question, const SimulatedAnsw
         && !found.other.isApproximate)
         facts.isBaselineReproduced
             = std::abs(facts.other.value.value_or(0) / *found.other.value - 1) <= tolerance;
-    if (const std::optional<RunVerdict>& live = question.facts.verdict;
-        found.verdict && !(live && question.keepsOwnTime)) {
+    if (!facts.verdict)
         facts.verdict = found.verdict;
-        if (live && live->kind != RunVerdict::Kind::TooFewSteps) {
-            facts.verdict->staleShare = live->staleShare; // these always come from the processes
-            facts.verdict->skippedShare = live->skippedShare;
-            facts.verdict->guessingAccuracy = live->guessingAccuracy;
-        }
-    }
-    facts.difference = found.difference;
+    facts.ownStep = found.ownStep;
+    facts.otherStep = found.otherStep;
     facts.hint = found.hint;
     return makeAnswer(facts);
 }

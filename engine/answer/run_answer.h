@@ -41,6 +41,7 @@ struct PhaseResult {
     const Scenario* illustration = nullptr;
     /// It was read from a file, and not started from the setup on screen, so it keeps its time.
     bool isOpened = false;
+    bool isWholeRun = false; ///< it is the only phase of a run that finished
     const StoredBaseline* storedBaseline = nullptr; ///< of that file
 };
 
@@ -59,14 +60,8 @@ struct AnswerQuestion {
     bool keepsOwnTime = false; ///< and its verdict
     BaselineTime baselineTime = BaselineTime::Simulated;
     std::vector<std::string> dataChecksums; ///< of its runs; a price needs the same data
-};
 
-/// What the simulations of a question have found so far.
-struct SimulatedAnswer {
-    SetupResult own, other;
-    std::optional<RunVerdict> verdict;
-    SetupDifference difference;
-    WinHint hint;
+    AnswerInputs inputs() const { return {ownInput, baselineInput, setup, !facts.verdict}; }
 };
 
 /// For a phase without a fault. It decides which times are kept and what is simulated. Nothing is

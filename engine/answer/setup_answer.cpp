@@ -6,6 +6,8 @@
 #include "engine/answer/price_training.h"
 #include "engine/prediction/transformer_worksheet.h"
 #include "engine/scenario/cluster/random_timing.h"
+#include "engine/scenario/cluster/slow_links.h"
+#include "engine/scenario/cluster/stragglers.h"
 #include "engine/scenario/transformer/transformer.h"
 #include "engine/scenario/transformer/transformer_memory.h"
 #include "engine/scenario/workload.h"
@@ -121,17 +123,29 @@ std::optional<QString> whyNoFactor(
     return std::nullopt;
 }
 
-/// A verdict from a part of a run has the proportions of the whole, but not quite its total.
-RunVerdict scaledTo(RunVerdict verdict, const Scenario& scenario, double seconds) {
-    if (!(verdict.totalSeconds > 0) || verdict.modelSeconds
-        || (verdict.unit == RunVerdict::Unit::PerStep) != isTimedPerStep(scenario))
-        return verdict;
-    const double factor = seconds / verdict.totalSeconds;
-    for (double* part : {&verdict.totalSeconds, &verdict.costSeconds, &verdict.remainingSeconds,
-             &verdict.slowLinkSeconds})
-        *part *= factor;
-    if (verdict.stragglerSeconds)
-        *verdict.stragglerSeconds *= factor;
+/// The verdict about the headline's time: its costs are those of the breakdown, if there is one.
+std::optional<RunVerdict> headlineVerdict(const AnswerFacts& facts) {
+    const Scenario& own = facts.scenario;
+    if (!facts.verdict && !facts.ownStep)
+        return std::nullopt;
+    RunVerdict verdict = facts.verdict.value_or(
+        RunVerdict{.workers = own.cluster.workers, .servers = serverCount(own)});
+    verdict.since.reset(); // the headline is about one phase
+    verdict.earlier.reset();
+    if (verdict.unit == RunVerdict::Unit::PerFullEpoch) // as every epoch in a headline is
+        verdict.unit = RunVerdict::Unit::PerEpoch;
+    if (!supports(own, Capability::Training))
+        verdict.staleness.reset(); // the first of its few steps would lower the mean
+    if (const std::optional<StepBreakdown>& step = facts.ownStep) {
+        verdict.unit = isTimedPerStep(own) ? RunVerdict::Unit::PerStep : RunVerdict::Unit::PerEpoch;
+        verdict.totalSeconds = facts.own.value.value_or(0);
+        verdict.stragglers = stragglerCount(own, slowerWorkers(own).size());
+        verdict.slowLinkSeconds = 0;
+        verdict.takeCosts(own, step->parts, verdict.totalSeconds / step->seconds);
+        if (const std::vector<Rank> slow = nodesWithSlowLinks(own);
+            verdict.kind == RunVerdict::Kind::SlowLinks && slow.size() == 1)
+            verdict.slowest = slow.front();
+    }
     return verdict;
 }
 
@@ -214,20 +228,23 @@ SetupAnswer outOfMemory(SetupAnswer answer, const QString& subject, const Memory
     answer.lead = subject
         + HeadlineText::tr("Out of memory: needs %1, and a GPU has %2")
               .arg(gibibyteText(excess.neededBytes), gibibyteText(excess.capacityBytes));
+    const MemoryFootprint peak = peakWorkerMemory(answer.own.scenario);
+    const std::optional<AnswerSide>& baseline = answer.baseline;
     if (excess.onlyModelState)
         answer.cause = HeadlineText::tr("That is without activations.");
-    else if (const MemoryFootprint peak = peakWorkerMemory(answer.own.scenario); peak.total() > 0)
+    else if (baseline && baseline->fits
+        && haveSameWorkload(baseline->scenario, answer.own.scenario))
+        answer.cause = memoryCauseText(explainMemory(answer.own.scenario, baseline->scenario));
+    else if (peak.total() > 0)
         answer.cause = HeadlineText::tr(
             "Weights, gradients and optimizer state take %1, and activations and buffers %2.")
                            .arg(gibibyteText(peak.modelState()),
                                gibibyteText(peak.total() - peak.modelState()));
-    if (answer.baseline)
-        answer.cause += u' '
-            + (!answer.baseline->fits ? HeadlineText::tr("The baseline does not fit either.")
-                    : memoryVerdictId(answer.baseline->scenario) == "tight"
-                    ? HeadlineText::tr("The baseline may just fit.")
-                    : HeadlineText::tr("The baseline fits."));
-    answer.cause = answer.cause.trimmed();
+    if (baseline)
+        answer.note = !baseline->fits ? HeadlineText::tr("The baseline does not fit either.")
+            : memoryVerdictId(baseline->scenario) == "tight"
+            ? HeadlineText::tr("The baseline may just fit.")
+            : HeadlineText::tr("The baseline fits.");
     return answer;
 }
 
@@ -256,30 +273,42 @@ SetupAnswer bothSides(const AnswerFacts& facts) {
     return answer;
 }
 
-void setCause(
-    SetupAnswer& answer, const AnswerFacts& facts, const QString& obstacle, const QString& memory) {
+QString sentencesOf(const QStringList& all) {
+    return all.join(u' ').simplified();
+}
+
+/// The difference from the baseline, or else the largest cost.
+void setCause(SetupAnswer& answer, const AnswerFacts& facts) {
+    const std::optional<StepBreakdown>&own = facts.ownStep, &other = facts.otherStep;
+    const std::optional<AnswerSide>& baseline = answer.baseline;
+    const bool isComparable = baseline && haveSameWorkload(facts.scenario, baseline->scenario);
     const bool isExplained = answer.factor && answer.isReproduced();
-    const QString difference = isExplained ? facts.difference.text : QString();
-    const QString outdated = answer.own.isReproduced && !answer.isReproduced()
-        ? HeadlineText::tr("The current simulation does not reproduce the baseline's recorded "
-                           "time; run the pair again to get the cause of the difference.")
-        : QString();
-    // Eager-SGD's saving is a difference of two estimates, which an approximation does not resolve.
-    const QString cause = facts.verdict
-            && !(facts.own.isApproximate && facts.verdict->kind == RunVerdict::Kind::EagerSaving)
-        ? causeText(*facts.verdict, facts.scenario, facts.own.value.value_or(0), difference)
-        : difference;
-    const qsizetype end = cause.indexOf(QStringLiteral(". ")),
-                    length = end < 0 ? cause.size() : end + 1;
-    answer.details = cause.mid(length).trimmed();
-    answer.cause
-        = QStringList{obstacle, outdated, cause.left(length), facts.note, memory, answer.details}
-              .join(u' ')
-              .simplified();
-    if (isExplained) {
+    const std::optional<RunVerdict> verdict = headlineVerdict(facts);
+    if (verdict)
+        takeVerdict(answer, *verdict);
+    if (isExplained)
         answer.hint = facts.hint;
-        answer.deciding = facts.difference.deciding;
+    if (isComparable && !baseline->fits && supports(facts.scenario, Capability::GpuCosts)) {
+        answer.reasons = {explainMemory(facts.scenario, baseline->scenario)};
+        answer.details = sentencesOf({answer.cause, answer.details});
+        answer.cause = memoryCauseText(answer.reasons.front());
+    } else if (isExplained && isComparable && own && other && verdict) {
+        const Explanation explanation = explain(*own, *other);
+        const CauseText text = causeText(explanation, *own, *other);
+        answer.cause = text.sentence;
+        answer.deciding = text.deciding;
+        answer.calculation = text.calculation;
+        answer.reasons = explanation.named;
+        answer.details
+            = QString::fromStdString(verdictSentences(*verdict, engineLanguage()).sideEffects)
+                  .trimmed();
+    } else if (own) {
+        answer.reasons = {{.part = largestCost(own->parts)}};
     }
+    if (answer.own.isReproduced && !answer.isReproduced())
+        answer.note = sentencesOf({answer.note,
+            HeadlineText::tr("The current simulation does not reproduce the baseline's recorded "
+                             "time; run the pair again to get the cause of the difference.")});
 }
 
 } // namespace
@@ -291,17 +320,15 @@ QString SetupAnswer::headline() const {
 SetupAnswer SetupAnswer::withCauseOfLoss() const {
     SetupAnswer shown = *this;
     if (price.learning && !price.learning->cause.isEmpty()) {
-        shown.details = cause;
-        shown.cause = price.learning->cause + u' ' + cause;
+        shown.note = sentencesOf({price.learning->cause, note});
         shown.hint = {};
     }
     return shown;
 }
 
 QString SetupAnswer::explanation() const {
-    return QStringList{cause, hint.condition, hint.offer ? hint.offer->text : QString()}
-        .join(u' ')
-        .simplified();
+    return sentencesOf(
+        {cause, note, details, hint.condition, hint.offer ? hint.offer->text : QString()});
 }
 
 QString SetupAnswer::baselineTag() const {
@@ -312,6 +339,14 @@ QString SetupAnswer::baselineTag() const {
     return (
         isBaselineHeld ? HeadlineText::tr("baseline: always %1") : HeadlineText::tr("baseline: %1"))
         .arg(baseline->name);
+}
+
+void takeVerdict(SetupAnswer& answer, const RunVerdict& verdict) {
+    const VerdictSentences all = verdictSentences(verdict, engineLanguage());
+    answer.cause = QString::fromStdString(all.cause);
+    answer.details = QString::fromStdString(all.otherCosts + all.sideEffects).trimmed();
+    if (const QString warning = QString::fromStdString(all.warning); !answer.note.contains(warning))
+        answer.note = sentencesOf({warning, answer.note});
 }
 
 SetupAnswer makeAnswer(const AnswerFacts& given) {
@@ -329,7 +364,7 @@ SetupAnswer makeAnswer(const AnswerFacts& given) {
             + QCoreApplication::translate(
                 "Conclusion", "No epoch: the global batch of %1 exceeds the data set")
                   .arg(countText(globalBatch(own)));
-        answer.cause = facts.note;
+        answer.note = facts.note;
         return answer;
     }
     if (!facts.own.value) {
@@ -363,7 +398,8 @@ SetupAnswer makeAnswer(const AnswerFacts& given) {
         if (isLayoutTie(own, *compared, answer.factor.value_or(1)))
             memory += u' ' + HeadlineText::tr("The difference is within the estimate's error.");
     }
-    setCause(answer, given, obstacle.value_or(QString()), memory);
+    answer.note = sentencesOf({obstacle.value_or(QString()), facts.note, memory});
+    setCause(answer, given);
     return answer;
 }
 
@@ -379,26 +415,6 @@ QString comparedText(const Scenario& scenario, double seconds, bool isBrief) {
     const double value = comparedValue(scenario, seconds);
     return isBrief ? resultText(comparedQuantity(scenario), scenario, value)
                    : amountText(comparedQuantity(scenario), scenario, value);
-}
-
-QString causeText(
-    const RunVerdict& found, const Scenario& own, double seconds, const QString& difference) {
-    RunVerdict verdict = scaledTo(found, own, seconds);
-    verdict.since.reset(); // the headline is about one phase
-    verdict.earlier.reset();
-    if (verdict.unit == RunVerdict::Unit::PerFullEpoch) // as every epoch in a headline is
-        verdict.unit = RunVerdict::Unit::PerEpoch;
-    if (!supports(own, Capability::Training))
-        verdict.staleness.reset(); // the first of its few steps would lower the mean
-    verdict.omitsMainCost = !difference.isEmpty();
-    if (verdict.omitsMainCost && verdict.dropsGradients) // the dropped share says more
-        verdict.staleShare = verdict.skippedShare = 0;
-    verdict.gainsFromLateWorkers = verdict.gainsFromLateWorkers && difference.isEmpty();
-    const QString words = verdictWords(verdict);
-    return (
-        verdict.guessingAccuracy ? QStringList{words, difference} : QStringList{difference, words})
-        .join(u' ')
-        .simplified();
 }
 
 } // namespace ringside

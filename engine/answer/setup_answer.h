@@ -3,7 +3,7 @@
 
 #include "engine/answer/baseline.h"
 #include "engine/answer/baseline_curve.h"
-#include "engine/answer/deciding_comparison.h"
+#include "engine/answer/cause_text.h"
 #include "engine/answer/what_if_result.h"
 #include "engine/results/run_verdict.h"
 
@@ -33,14 +33,6 @@ struct WinHint {
     std::optional<WinOffer> offer;
 };
 
-struct SetupDifference {
-    /// One sentence with the quantity by which a setup differs from its baseline: "6 hops instead
-    /// of 14." A quantity is named as the cause only if it changes in the same direction as the
-    /// time.
-    QString text;
-    DecidingComparison deciding;
-};
-
 /// What an answer is made from.
 struct AnswerFacts {
     Scenario scenario;
@@ -49,7 +41,7 @@ struct AnswerFacts {
     SetupResult own, other; ///< in seconds; see comparedValue()
     std::optional<RunVerdict> verdict;
     QString name; ///< begins the headline where a screen has several setups
-    SetupDifference difference; ///< its text replaces the verdict's largest cost
+    std::optional<StepBreakdown> ownStep, otherStep; ///< if simulations describe the times
     WinHint hint;
     bool isBaselineReproduced = true; ///< see AnswerSide; the verdict tells it of the setup
     bool isRateFixed = true; ///< of the setup; see ScenarioRequest::isRateFixed()
@@ -88,23 +80,30 @@ struct SetupAnswer {
     std::optional<double> factor;
     /// With a factor, the baseline's name stands between these two.
     QString lead, leadEnd;
-    QString cause; ///< begins with the reason for a missing factor
+    QString cause; ///< one sentence that explains the headline
+    QString note; ///< what else the reader must know, such as why there is no factor
     PriceLine price;
     WinHint hint;
-    QString details; ///< the end of the cause, which a brief answer leaves out
+    QString details; ///< further results, which a brief answer leaves out
+    QString calculation; ///< for *Why?*
+    std::vector<Reason> reasons; ///< that the cause names, the main one first
     DecidingComparison deciding = {}; ///< only with a factor of simulated times
 
     /// Whether simulations of both sides describe their times.
     bool isReproduced() const { return own.isReproduced && (!baseline || baseline->isReproduced); }
+    Reason mainReason() const { return reasons.empty() ? Reason() : reasons.front(); }
     /// "784 ms per epoch: 2.8× as fast as Ring (2.21 s)"; empty without a result.
     QString headline() const;
-    /// The cause, and then when the technique wins.
+    /// The cause, the note, the details, and then when the technique wins.
     QString explanation() const;
-    /// For a screen that shows the learning: the cause is then that of the loss, if one is known.
+    /// For a screen that shows the learning: the note then begins with the cause of the loss.
     SetupAnswer withCauseOfLoss() const;
     /// Small text of the baseline's list, where no factor names the baseline.
     QString baselineTag() const;
 };
+
+/// Takes the cause from a run's own verdict, which may be about another period than the headline.
+void takeVerdict(SetupAnswer&, const RunVerdict&);
 
 /// Without the price, which needs training; see price.h.
 SetupAnswer makeAnswer(const AnswerFacts&);
@@ -113,9 +112,5 @@ SetupAnswer makeAnswer(const AnswerFacts&);
 double comparedValue(const Scenario&, double seconds);
 /// "721 ms per epoch", "477,000 tokens/s" or "out of memory". A brief time has no "per epoch".
 QString comparedText(const Scenario&, double seconds, bool isBrief = false);
-/// The difference from a baseline, or else the largest cost as a part of `seconds`, and then the
-/// verdict's other sentences.
-QString causeText(
-    const RunVerdict&, const Scenario& own, double seconds, const QString& difference = {});
 
 } // namespace ringside

@@ -1,12 +1,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/answer/simulated_result.h"
 
-#include "engine/answer/difference.h"
 #include "engine/answer/win_hint.h"
 #include "engine/prediction/estimator.h"
-#include "engine/prediction/variant_estimates.h"
 #include "engine/results/simulation_cost.h"
+#include "engine/scenario/architectures.h"
+#include "engine/scenario/cluster/random_timing.h"
+#include "engine/scenario/equivalence.h"
 #include "engine/scenario/sample_count.h"
+#include "engine/scenario/transformer/transformer_memory.h"
 #include "engine/scenario/workload.h"
 #include "engine/simulated/simulate.h"
 
@@ -46,16 +48,56 @@ Scenario withAffordableLength(Scenario scenario, std::int64_t samples, bool quic
     return scenario;
 }
 
-std::optional<RunVerdict> simulatedVerdict(
+/// Only servers and eager-SGD have anything to observe.
+static std::optional<RunVerdict> observedVerdict(
     const ModelInput& input, const std::function<bool()>& keepGoing) {
-    if (!isQuickToSimulate(input.scenario))
+    const ArchitectureKind kind = input.scenario.architecture.kind;
+    if (!isQuickToSimulate(input.scenario) || !(hasServers(kind) || isEager(kind)))
         return std::nullopt;
     return simulate(withAffordableLength(input.scenario, input.samples),
         {.causes = false,
-            .verdict = stepEstimator(keepGoing),
+            .verdict = [](const Scenario&, const RunRow&) { return std::nullopt; },
             .keepGoing = keepGoing,
             .samples = input.samples})
         .verdict;
+}
+
+std::optional<StepBreakdown> breakdownOf(const ModelInput& input, const AnswerEstimator& estimate) {
+    const auto timer = [&](const Scenario& changed) {
+        const ModelInput variant = modelInput(changed, input.samples, 0);
+        const EpochEstimate formula = formulaEstimate(variant);
+        const bool isExact = formula.source == EstimateSource::Formula && !hasRandomTiming(changed);
+        return isExact ? formula.stepSeconds : estimate(variant).stepSeconds;
+    };
+    return stepBreakdown(input.scenario, input.samples, estimate(input).stepSeconds, timer);
+}
+
+SimulatedAnswer simulateAnswer(const AnswerInputs& inputs, const AnswerEstimator& estimate,
+    const std::function<bool()>& keepGoing,
+    const std::function<void(const SimulatedAnswer&)>& onProgress) {
+    const std::optional<ModelInput>&own = inputs.own, &other = inputs.baseline;
+    SimulatedAnswer found;
+    const auto report = [&] {
+        if (onProgress)
+            onProgress(found);
+    };
+    if (own)
+        found.own = timeOfEstimate(own->scenario, estimate(*own));
+    if (other)
+        found.other = timeOfEstimate(other->scenario, estimate(*other));
+    report();
+    if (!own || memoryExcess(own->scenario))
+        return found;
+    found.ownStep = breakdownOf(*own, estimate);
+    if (other && !memoryExcess(other->scenario) && haveSameWorkload(own->scenario, other->scenario))
+        found.otherStep = breakdownOf(*other, estimate);
+    report();
+    if (other && inputs.setup)
+        found.hint = winHint(*inputs.setup, estimate);
+    if (inputs.needsVerdict)
+        found.verdict = observedVerdict(*own, keepGoing);
+    report();
+    return found;
 }
 
 AnswerEstimator directAnswerEstimator() {
@@ -64,22 +106,13 @@ AnswerEstimator directAnswerEstimator() {
 }
 
 AnswerFacts simulatedFacts(const ComparedSetup& setup, bool withVerdict) {
-    const AnswerEstimator estimate = directAnswerEstimator();
-    AnswerFacts facts{setup.scenario, setup.baseline, setup.note};
-    const std::optional<ModelInput> own = simulationInput(setup.scenario),
-                                    other
-        = setup.baseline ? simulationInput(setup.baseline->scenario) : std::nullopt;
-    if (!own)
-        return facts;
-    facts.own = timeOfEstimate(own->scenario, estimate(*own));
-    if (withVerdict)
-        facts.verdict = simulatedVerdict(*own);
-    if (!other)
-        return facts;
-    facts.other = timeOfEstimate(other->scenario, estimate(*other));
-    facts.difference = setupDifference(*own, *other, estimate);
-    facts.hint = winHint(setup, estimate);
-    return facts;
+    const std::optional<ModelInput> own = simulationInput(setup.scenario);
+    const SimulatedAnswer found = simulateAnswer(
+        {own, own && setup.baseline ? simulationInput(setup.baseline->scenario) : std::nullopt,
+            setup, withVerdict},
+        directAnswerEstimator());
+    return {setup.scenario, setup.baseline, setup.note, found.own, found.other, found.verdict, {},
+        found.ownStep, found.otherStep, found.hint};
 }
 
 } // namespace ringside

@@ -28,9 +28,29 @@ SetupResult timeOfEstimate(const Scenario&, const EpochEstimate&);
 /// The scenario with as many steps as take about a second to simulate. A `quick` one has at most an
 /// epoch, and can follow a slider.
 Scenario withAffordableLength(Scenario, std::int64_t samples, bool quick = false);
-/// From a run of that length. None if even one step is too large.
-std::optional<RunVerdict> simulatedVerdict(
-    const ModelInput&, const std::function<bool()>& keepGoing = {});
+
+/// What is simulated for an answer.
+struct AnswerInputs {
+    std::optional<ModelInput> own, baseline; ///< see simulationInput()
+    std::optional<ComparedSetup> setup; ///< if the user can change it; see winHint()
+    bool needsVerdict = true;
+    bool operator==(const AnswerInputs&) const = default;
+};
+
+/// What the simulations have found so far.
+struct SimulatedAnswer {
+    SetupResult own, other;
+    std::optional<StepBreakdown> ownStep, otherStep;
+    std::optional<RunVerdict> verdict; ///< only what a breakdown lacks, such as stale gradients
+    WinHint hint;
+};
+
+/// The breakdown of the step that `estimate` gives.
+std::optional<StepBreakdown> breakdownOf(const ModelInput&, const AnswerEstimator& estimate);
+/// Finds the times, then their causes, and then the rest. `onProgress` gets each stage.
+SimulatedAnswer simulateAnswer(const AnswerInputs&, const AnswerEstimator&,
+    const std::function<bool()>& keepGoing = {},
+    const std::function<void(const SimulatedAnswer&)>& onProgress = {});
 
 /// All that the GUI knows before a run, computed on this thread. Results that only a run can tell
 /// stay empty.

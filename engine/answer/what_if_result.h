@@ -2,6 +2,7 @@
 #pragma once
 
 #include "engine/prediction/epoch_estimate.h"
+#include "engine/reasons/reasons.h"
 #include "engine/results/metric_source.h"
 #include "engine/setup/adjusted_setup.h"
 
@@ -33,8 +34,5 @@ double resultValue(WhatIfResult, const Scenario&, const EpochEstimate&);
 QString resultText(WhatIfResult, const Scenario&, double value);
 /// "samples/s" or "tokens/s".
 QString throughputUnit(const Scenario&);
-
-/// Results that are closer than this fraction count as equal.
-inline constexpr double minDifference = 0.03;
 
 } // namespace ringside

@@ -278,7 +278,8 @@ WinHint winHint(const ComparedSetup& setup, const AnswerEstimator& estimate) {
             && timeRatio(changed, estimate).value_or(1) <= winningRatio
             && !winsOnlyThroughBuckets(advantage->condition, changed, estimate)
             && !losesToOverlap(changed, estimate)) {
-            hint.offer = {WinHintText::tr("Try %1.").arg(change.text), std::move(changed)};
+            hint.offer
+                = {WinHintText::tr("Try %1 to see it win.").arg(change.text), std::move(changed)};
             break;
         }
     }

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/prediction/calculation.h"
 
-#include "engine/results/counterfactuals.h"
+#include "engine/reasons/step_parts.h"
 #include "engine/scenario/architectures.h"
 #include "engine/scenario/cluster/compute_times.h"
 #include "engine/scenario/cluster/stragglers.h"

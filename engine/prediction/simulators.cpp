@@ -21,8 +21,14 @@ Simulator directSimulator(std::function<bool()> keepGoing) {
     return [simulator = throwingSimulator(std::move(keepGoing))](
                SimulationJob job) -> std::optional<EpochTime> {
         job.input.scenario.cluster.emulate = true;
+        // Users cannot enter the unlimited bandwidth that a step's breakdown needs.
+        constexpr double maxBitsPerS = 1e13;
+        Scenario checked = job.input.scenario;
+        ClusterSettings& cluster = checked.cluster;
+        for (double* rate : {&cluster.bandwidthBitsPerS, &cluster.betweenRacks.bandwidthBitsPerS})
+            *rate = std::min(*rate, maxBitsPerS);
         try {
-            return validate(job.input.scenario).empty() ? simulator(job) : std::nullopt;
+            return validate(checked).empty() ? simulator(job) : std::nullopt;
         } catch (const Error&) {
             return std::nullopt;
         }

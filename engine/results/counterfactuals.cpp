@@ -83,21 +83,4 @@ const Counterfactual* Counterfactuals::of(
     }
 }
 
-Scenario withFreeLinks(const Scenario& scenario) {
-    constexpr double unlimitedBitsPerS = 1e18;
-    Scenario free = scenario;
-    ClusterSettings& cluster = free.cluster;
-    cluster.bandwidthBitsPerS = cluster.betweenRacks.bandwidthBitsPerS = unlimitedBitsPerS;
-    // With no latency at all, a result and the next gradient would be ready at the same instant.
-    cluster.latencyS = cluster.betweenRacks.latencyS = 1e-9;
-    cluster.jitterS = cluster.loss = 0;
-    cluster.sharing = Sharing::Fifo; // no segments to simulate
-    cluster.nodes.clear();
-    cluster.machines.clear();
-    cluster.allreduceTable.reset();
-    if (free.model.transformer && cluster.gpu) // or else the fitted latency of a hop would remain
-        cluster.gpu->linkEfficiency = 1;
-    return free;
-}
-
 } // namespace ringside

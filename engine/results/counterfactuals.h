@@ -46,7 +46,4 @@ private:
     std::deque<Entry> m_entries;
 };
 
-/// The same cluster with links that take no time.
-Scenario withFreeLinks(const Scenario&);
-
 } // namespace ringside

@@ -71,14 +71,4 @@ MetricSource metricSource(const RunResult& run) {
     return source;
 }
 
-MemoryFootprint peakWorkerMemory(const Scenario& scenario) {
-    if (supports(scenario, Capability::GpuCosts))
-        return peakMemory(TransformerCosts(scenario)).low;
-    constexpr Rank maxInspected = 64; // further workers repeat these
-    MemoryFootprint peak;
-    for (Rank rank = 0; rank < std::min(scenario.cluster.workers, maxInspected); ++rank)
-        peak = std::ranges::max(peak, memoryFootprint(scenario, rank), {}, &MemoryFootprint::total);
-    return peak;
-}
-
 } // namespace ringside

@@ -41,7 +41,4 @@ struct MetricSource {
 
 MetricSource metricSource(const RunResult&);
 
-/// The memory of the fullest worker. For a transformer, this is the lower end of the estimate.
-MemoryFootprint peakWorkerMemory(const Scenario&);
-
 } // namespace ringside

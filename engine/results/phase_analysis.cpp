@@ -3,7 +3,6 @@
 
 #include "engine/results/script_costs.h"
 #include "engine/scenario/architectures.h"
-#include "engine/scenario/cluster/compute_times.h"
 #include "engine/scenario/cluster/machine_links.h"
 #include "engine/scenario/cluster/slow_links.h"
 #include "engine/scenario/cluster/stragglers.h"
@@ -18,16 +17,6 @@
 namespace ringside {
 
 namespace {
-
-/// With random times, some worker is slower on average by chance.
-int stragglerCount(const Scenario& scenario, std::size_t slowerWorkers) {
-    const auto count = static_cast<int>(slowerWorkers);
-    if (!computeTimesVary(scenario))
-        return count;
-    const auto& all = scenario.cluster.stragglers;
-    return std::ranges::count(all, StragglerKind::Fixed, &Straggler::kind) > 0 ? std::max(2, count)
-                                                                               : 0;
-}
 
 /// A worker with this many times the median compute time is named in a verdict.
 constexpr double notablySlower = 1.25;
@@ -44,10 +33,6 @@ double lowerMedianOf(std::vector<double> values) {
     const auto middle = values.begin() + (std::ssize(values) - 1) / 2;
     std::ranges::nth_element(values, middle);
     return *middle;
-}
-
-double averageOf(const std::vector<double>& values) {
-    return std::accumulate(values.begin(), values.end(), 0.0) / static_cast<double>(values.size());
 }
 
 std::vector<double> computeSecondsPerGradient(const PhaseTotals& totals) {
@@ -103,21 +88,6 @@ std::optional<Scenario> withTwiceTheServers(Scenario scenario) {
     return updatesOnArrival(scenario.architecture.kind) && validate(scenario).empty()
         ? std::optional(scenario)
         : std::nullopt;
-}
-
-/// The scenario once without each cost of handling gradients that it has.
-std::vector<std::pair<RunVerdict::Kind, Scenario>> withoutProcessingCosts(
-    const Scenario& scenario) {
-    std::vector<std::pair<RunVerdict::Kind, Scenario>> variants;
-    if (serverCount(scenario) > 0 && scenario.architecture.updateS > 0)
-        variants.emplace_back(RunVerdict::Kind::ServerUpdates, scenario).second.architecture.updateS
-            = 0;
-    if (scenario.architecture.compression != Compression::None) {
-        auto& instant
-            = variants.emplace_back(RunVerdict::Kind::Compression, scenario).second.architecture;
-        instant.encodeSPerValue = instant.decodeSPerValue = 0;
-    }
-    return variants;
 }
 
 } // namespace
@@ -270,36 +240,21 @@ std::optional<double> PhaseAnalysis::stepSecondsOf(const Scenario& variant) cons
     return replay ? std::optional(replay->steadyStepSeconds()) : std::nullopt;
 }
 
-std::optional<double> PhaseAnalysis::savingOf(const Scenario& variant) const {
+std::optional<double> PhaseAnalysis::ownEstimate() const {
     std::optional<double> before = stepSecondsOf(m_scenario);
-    const std::optional<double> after = stepSecondsOf(variant);
     // The estimate includes a wait for activation, which workers that are never late may not have.
     const ClusterSettings& cluster = m_phase.scenario.cluster;
     if (before && m_totals.contributions > 0 && m_totals.stale + m_totals.skipped == 0
         && cluster.emulate && cluster.compute.kind == ComputeKind::Fixed
         && cluster.stragglers.empty() && cluster.jitterS == 0 && cluster.loss == 0)
         before = std::min(*before, stepSeconds());
+    return before;
+}
+
+std::optional<double> PhaseAnalysis::savingOf(const Scenario& variant) const {
+    const std::optional<double> before = ownEstimate(), after = stepSecondsOf(variant);
     return before && after ? std::optional(std::min(*before - *after, stepSeconds()))
                            : std::nullopt;
-}
-
-/// The model does not have the variation of measured compute times, so the run takes its place.
-std::optional<double> PhaseAnalysis::stragglerSeconds() const {
-    if (!usesMeasuredTimes())
-        return savingOf(m_normal);
-    const std::optional<double> normal = stepSecondsOf(m_normal);
-    return normal ? std::optional(stepSeconds() - *normal) : std::nullopt;
-}
-
-/// The idle time that remains with free links and without stragglers.
-std::optional<double> PhaseAnalysis::bubbleSeconds() const {
-    const std::optional<double> free
-        = gridOf(m_scenario).stages > 1 ? stepSecondsOf(withFreeLinks(m_normal)) : std::nullopt;
-    if (!free)
-        return std::nullopt;
-    return *free
-        - averageOf(workerLoads(m_normal))
-        * ComputeTimes(m_normal, m_context.run.calibratedComputeS).meanSeconds();
 }
 
 bool PhaseAnalysis::findEagerSaving(RunVerdict& verdict) const {
@@ -316,10 +271,14 @@ bool PhaseAnalysis::findEagerSaving(RunVerdict& verdict) const {
         return false;
     verdict.kind = RunVerdict::Kind::EagerSaving;
     verdict.costSeconds = -*saving;
-    noteSlowLinks(verdict, notableLinkCost * stepSeconds());
+    RunVerdict rest{.workers = verdict.workers};
+    const bool hasRest = findLargestCost(rest);
+    verdict.slowLinkSeconds = rest.slowLinkSeconds;
+    verdict.slowLinkMachines = rest.slowLinkMachines;
+    verdict.slowest = rest.slowest;
     if (usesMeasuredTimes()) {
         verdict.modelSeconds = stepSecondsOf(m_scenario);
-    } else if (RunVerdict rest; findLargestCost(rest)) {
+    } else if (hasRest) {
         verdict.remainingKind = rest.kind;
         verdict.remainingSeconds = rest.costSeconds;
         verdict.stragglers = rest.stragglers;
@@ -331,107 +290,71 @@ bool PhaseAnalysis::findEagerSaving(RunVerdict& verdict) const {
     return true;
 }
 
-RunVerdict::LinkCause PhaseAnalysis::linkCause(double communicationSeconds) const {
-    using LinkCause = RunVerdict::LinkCause;
-    LinkCause found = LinkCause::None;
-    double largest = communicationSeconds / 2;
-    const auto consider = [&](LinkCause cause, double ClusterSettings::* field) {
-        Scenario without = m_scenario;
-        const ClusterSettings free = withFreeLinks(m_scenario).cluster;
-        without.cluster.*field = free.*field;
-        if (cause == LinkCause::Latency)
-            without.cluster.betweenRacks.latencyS = free.latencyS;
-        if (const double saving = savingOf(without).value_or(0); saving > largest) {
-            largest = saving;
-            found = cause;
-        }
-    };
-    consider(LinkCause::Latency, &ClusterSettings::latencyS);
-    consider(LinkCause::Jitter, &ClusterSettings::jitterS);
-    consider(LinkCause::Loss, &ClusterSettings::loss);
-    return found;
-}
-
-/// `costs`: the seconds of the bubble and of communication.
-static void notePipeline(RunVerdict& verdict, const Scenario& scenario,
-    std::pair<double, double> costs, double stepSeconds) {
-    const ParallelGrid grid = gridOf(scenario);
-    verdict.pipeline = {costs.first / stepSeconds, costs.second / stepSeconds,
-        grid.workers() == grid.stages && grid.microbatches > grid.stages
-            ? std::optional(grid.schedule)
-            : std::nullopt};
-}
-
 bool PhaseAnalysis::findLargestCost(RunVerdict& verdict) const {
-    using Kind = RunVerdict::Kind;
-    double largest = notableCost * stepSeconds();
-    Kind kind = Kind::Computation;
-    const auto consider = [&](Kind cause, std::optional<double> seconds) {
-        if (seconds > largest) {
-            largest = *seconds;
-            kind = cause;
-        }
-    };
-    if (m_phase.isDisrupted() || !tracedCausesHold(m_phase, m_context.run.kind)) {
-        verdict.stragglerSeconds = stragglerSeconds();
-        if (!verdict.stragglerSeconds)
-            return false;
-        verdict.stragglers = stragglerCount(m_scenario, slowerOnAverage().size());
-        consider(verdict.stragglers > 0 ? Kind::Stragglers : Kind::VaryingTimes,
-            verdict.stragglerSeconds);
-    }
-    const std::optional<double> bubble = bubbleSeconds();
-    const std::optional<double> communication = savingOf(withFreeLinks(m_scenario));
-    if (!communication)
+    const std::optional<double> own = ownEstimate(),
+                                communication = savingOf(withFreeLinks(m_scenario));
+    if (!own || !communication)
         return false;
-    if (!scriptOf(m_scenario)) {
-        consider(Kind::Communication, communication);
-        if (bubble && !m_scenario.python)
-            notePipeline(verdict, m_scenario, {*bubble, *communication}, stepSeconds());
-    }
-    consider(Kind::Bubble, bubble);
-    for (const auto& [cause, instant] : withoutProcessingCosts(m_scenario))
-        consider(cause, savingOf(instant));
-    if (const ScriptTrace* script = scriptOf(m_scenario)) {
-        const std::optional<ScriptCost> cost = largestScriptCost(
-            m_scenario, [this](const Scenario& variant) { return stepSecondsOf(variant); });
-        if (!cost)
-            return false;
-        consider(cost->kind, cost->share * stepSeconds());
-        if (kind == cost->kind)
-            verdict.script = cost->details;
-        if (kind == Kind::Computation) // of the busiest rank, not the mean
-            verdict.computeShare = std::min(1.0,
-                scriptStepCompute(*script, m_scenario.cluster.gpu.value_or(GpuSettings()))
-                    / stepSeconds());
-    }
-    verdict.kind = kind;
+    verdict.stragglers = stragglerCount(m_scenario, slowerOnAverage().size());
     verdict.communicationShare = std::max(0.0, *communication / stepSeconds());
-    verdict.costSeconds
-        = kind == Kind::Computation ? verdict.computeShare * stepSeconds() : largest;
-    noteUnevenSplit(verdict);
-    if (kind == Kind::Communication && !verdict.script)
-        verdict.linkCause = linkCause(largest);
-    if (kind == Kind::Communication && noteSlowLinks(verdict, verdict.costSeconds / 2)) {
+    if (scriptOf(m_scenario))
+        return findScriptCost(verdict);
+    std::optional<StepParts> parts = stepParts(
+        m_scenario, *own, [this](const Scenario& variant) { return stepSecondsOf(variant); },
+        m_context.run.calibratedComputeS);
+    if (!parts)
+        return false;
+    if (usesMeasuredTimes() && verdict.workers > 1) // the model lacks their variation
+        (*parts)[StepPart::Stragglers] += stepSeconds() - *own;
+    verdict.takeCosts(m_scenario, *parts, std::min(1.0, stepSeconds() / parts->sum()));
+    if (const double seconds = (*parts)[StepPart::SlowLinks];
+        seconds >= notableLinkCost * stepSeconds() || verdict.kind == RunVerdict::Kind::SlowLinks)
+        noteSlowLinks(verdict, seconds);
+    if (verdict.kind == RunVerdict::Kind::Bubble)
+        noteLargestStage(verdict);
+    return true;
+}
+
+bool PhaseAnalysis::findScriptCost(RunVerdict& verdict) const {
+    using Kind = RunVerdict::Kind;
+    const std::optional<ScriptCost> cost = largestScriptCost(
+        m_scenario, [this](const Scenario& variant) { return stepSecondsOf(variant); });
+    if (!cost)
+        return false;
+    if (m_scenario != m_normal)
+        verdict.stragglerSeconds = savingOf(m_normal);
+    const double slow = verdict.stragglerSeconds.value_or(0), other = cost->share * stepSeconds();
+    verdict.costSeconds = std::max(slow, other);
+    if (verdict.costSeconds <= notableCost * stepSeconds()) { // of the busiest rank, not the mean
+        verdict.kind = Kind::Computation;
+        verdict.costSeconds = std::min(stepSeconds(),
+            scriptStepCompute(
+                *scriptOf(m_scenario), m_scenario.cluster.gpu.value_or(GpuSettings())));
+    } else if (slow >= other) {
+        verdict.kind = verdict.stragglers > 0 ? Kind::Stragglers : Kind::VaryingTimes;
+    } else {
+        verdict.kind = cost->kind;
+        verdict.script = cost->details;
+    }
+    const std::vector<Rank> nodes = nodesWithSlowLinks(m_scenario);
+    if (verdict.kind != Kind::Communication || nodes.empty())
+        return true;
+    if (const double links = savingOf(withNormalLinks(m_scenario, nodes)).value_or(0);
+        links >= verdict.costSeconds / 2) {
         verdict.kind = Kind::SlowLinks;
-        verdict.costSeconds = verdict.slowLinkSeconds;
-    } else if (kind == Kind::Communication && !m_scenario.cluster.machines.empty()) {
-        noteSlowLinks(verdict, notableLinkCost * stepSeconds());
+        noteSlowLinks(verdict, verdict.costSeconds = links);
     }
     return true;
 }
 
-bool PhaseAnalysis::noteSlowLinks(RunVerdict& verdict, double leastSeconds) const {
+void PhaseAnalysis::noteSlowLinks(RunVerdict& verdict, double seconds) const {
     const std::vector<Rank> slow = nodesWithSlowLinks(m_scenario);
-    const std::optional<double> saving
-        = slow.empty() ? std::nullopt : savingOf(withNormalLinks(m_scenario, slow));
-    if (!saving || *saving < leastSeconds)
-        return false;
-    verdict.slowLinkSeconds = *saving;
+    verdict.slowLinkSeconds = seconds;
     verdict.slowest = slow.size() == 1 ? slow.front() : noRank;
     const std::vector<int> machineOf = machineOfNodes(m_scenario);
     if (machineOf.empty() || !m_scenario.cluster.nodes.empty())
-        return true;
+        return;
+    const double saving = savingOf(withNormalLinks(m_scenario, slow)).value_or(0);
     const auto machineName = [&](Rank node) {
         const auto index = static_cast<std::size_t>(machineOf[static_cast<std::size_t>(node)]);
         return m_scenario.cluster.machines[index].name;
@@ -444,27 +367,17 @@ bool PhaseAnalysis::noteSlowLinks(RunVerdict& verdict, double leastSeconds) cons
         std::vector<Rank> others = slow;
         std::erase_if(others, [&](Rank other) { return machineName(other) == name; });
         if (others.empty()
-            || *saving - savingOf(withNormalLinks(m_scenario, others)).value_or(0)
-                >= notableCost * *saving)
+            || saving - savingOf(withNormalLinks(m_scenario, others)).value_or(0)
+                >= notableCost * saving)
             verdict.slowLinkMachines.push_back(name);
     }
-    return true;
 }
 
-void PhaseAnalysis::noteUnevenSplit(RunVerdict& verdict) const {
-    if (!verdict.pipeline)
-        return;
+void PhaseAnalysis::noteLargestStage(RunVerdict& verdict) const {
+    constexpr double visibleFactor = 1.05; // with one decimal
     const std::vector<double> loads = workerLoads(m_normal);
     const auto largest = std::ranges::max_element(loads);
-    const double seconds = (*largest - averageOf(loads))
-        * ComputeTimes(m_normal, m_context.run.calibratedComputeS).meanSeconds();
-    const double fraction = std::min(seconds / stepSeconds(), verdict.pipeline->bubble);
-    if (fraction < notableCost)
-        return;
-    verdict.pipeline->unevenSplit = fraction;
-    constexpr double visibleFactor = 1.05; // with one decimal
-    if (const double factor = *largest / lowerMedianOf(loads);
-        verdict.kind == RunVerdict::Kind::Bubble && factor >= visibleFactor) {
+    if (const double factor = *largest / lowerMedianOf(loads); factor >= visibleFactor) {
         verdict.slowest = static_cast<Rank>(largest - loads.begin());
         verdict.slowestFactor = factor;
     }

@@ -50,13 +50,12 @@ private:
     std::optional<double> stepSecondsOf(const Scenario&) const;
     /// The estimate for the phase minus that for the variant, per step.
     std::optional<double> savingOf(const Scenario& variant) const;
-    std::optional<double> stragglerSeconds() const;
-    std::optional<double> bubbleSeconds() const;
+    std::optional<double> ownEstimate() const;
     bool findEagerSaving(RunVerdict&) const;
     bool findLargestCost(RunVerdict&) const;
-    RunVerdict::LinkCause linkCause(double communicationSeconds) const;
-    bool noteSlowLinks(RunVerdict&, double leastSeconds) const;
-    void noteUnevenSplit(RunVerdict&) const;
+    bool findScriptCost(RunVerdict&) const;
+    void noteSlowLinks(RunVerdict&, double seconds) const;
+    void noteLargestStage(RunVerdict&) const;
     void noteBusyCores(RunVerdict&) const;
     void noteAwaitedWorker(RunVerdict&) const;
 

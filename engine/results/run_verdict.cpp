@@ -1,11 +1,16 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/results/run_verdict.h"
 
+#include "engine/scenario/cluster/stragglers.h"
+#include "engine/scenario/partition/parallel_grid.h"
 #include "engine/scenario/quantity_text.h"
 
 #include <nlohmann/json.hpp>
 
+#include <algorithm>
 #include <cmath>
+#include <tuple>
+#include <utility>
 
 namespace ringside {
 
@@ -198,22 +203,24 @@ public:
         : m_verdict(verdict)
         , m_language(language) { }
 
-    std::string text() const {
-        std::string all = m_verdict.omitsMainCost ? std::string() : sentences();
-        if (m_verdict.modelSeconds && m_verdict.kind != RunVerdict::Kind::Observed && !all.empty())
-            all = phrase(InModel, {all});
+    VerdictSentences parts() const {
+        VerdictSentences all{.cause = mainCost(), .otherCosts = otherCosts()};
+        if (m_verdict.modelSeconds && m_verdict.kind != RunVerdict::Kind::Observed)
+            all.cause = phrase(InModel, {all.cause});
         if (m_verdict.gainsFromLateWorkers)
-            all += ' ' + phrase(LateWorkersOverlap);
-        all += aboutModel() + aboutContributions() + aboutUnapplied() + aboutStaleness()
-            + aboutEarlierCost();
-        all.erase(0, all.find_first_not_of(' '));
+            all.otherCosts += ' ' + phrase(LateWorkersOverlap);
+        all.otherCosts += aboutModel();
+        all.sideEffects
+            = aboutContributions() + aboutUnapplied() + aboutStaleness() + aboutEarlierCost();
         if (m_verdict.guessingAccuracy)
-            all = phrase(LearnedNothing, {share(*m_verdict.guessingAccuracy)}) + ' ' + all;
+            all.warning = phrase(LearnedNothing, {share(*m_verdict.guessingAccuracy)});
         if (m_verdict.since)
-            all = *m_verdict.since > Time{}
-                ? phrase(AfterChange, {seconds(m_verdict.since->seconds()), all})
-                : phrase(BeforeChange, {all});
-        return m_verdict.isReproduced ? all : phrase(NotReproduced) + ' ' + all;
+            all.cause = *m_verdict.since > Time{}
+                ? phrase(AfterChange, {seconds(m_verdict.since->seconds()), all.cause})
+                : phrase(BeforeChange, {all.cause});
+        if (!m_verdict.isReproduced)
+            all.otherCosts.insert(0, ' ' + std::exchange(all.cause, phrase(NotReproduced)));
+        return all;
     }
 
 private:
@@ -271,41 +278,37 @@ private:
                                                                                : OnlyComputation;
     }
 
-    /// A pipeline's idle time: filling and draining, and waiting for the slowest stage.
-    std::string idleStages(double idleSeconds, bool isMainCost) const {
-        const RunVerdict::PipelineCosts costs
-            = m_verdict.pipeline.value_or(RunVerdict::PipelineCosts());
-        const auto sentence = [&](VerdictPhrase which, double fraction) {
-            return phrase(which, {seconds(fraction * idleSeconds), perUnit(total())});
-        };
-        if (costs.unevenSplit <= 0)
-            return sentence(isMainCost ? Bubble : BubbleAdds, 1);
-        const double uneven = costs.unevenSplit / costs.bubble;
-        if (uneven > 0.5)
-            return sentence(isMainCost ? UnevenSplit : UnevenSplitAdds, uneven)
-                + (isMainCost ? aboutSlowest(BusiestStage) : "")
-                + (costs.bubble - costs.unevenSplit < negligibleCost
-                        ? ""
-                        : ' ' + sentence(BubbleAdds, 1 - uneven));
-        return sentence(isMainCost ? Bubble : BubbleAdds, 1 - uneven) + ' '
-            + sentence(UnevenSplitAdds, uneven);
+    RunVerdict::PipelineCosts pipeline() const {
+        return m_verdict.pipeline.value_or(RunVerdict::PipelineCosts());
     }
+    bool isMostlyUneven() const { return pipeline().unevenSplit > pipeline().bubble / 2; }
 
-    /// The smaller of a pipeline's two costs, and why its schedule exposes the transfers or not.
+    /// A pipeline's costs besides the main one, and why its schedule exposes the transfers or not.
     std::string aboutPipeline() const {
-        if (!m_verdict.pipeline || m_verdict.pipeline->communication < negligibleCost)
-            return {};
-        const RunVerdict::PipelineCosts& costs = *m_verdict.pipeline;
-        std::string text = ' '
-            + (m_verdict.kind == RunVerdict::Kind::Bubble
-                    ? phrase(CommunicationAdds,
-                          {seconds(costs.communication * m_verdict.totalSeconds)})
-                    : idleStages(costs.bubble * m_verdict.totalSeconds, false));
-        if (costs.schedule == PipelineSchedule::GPipe
-            || costs.schedule == PipelineSchedule::OneFOneB)
+        const RunVerdict::PipelineCosts costs = pipeline();
+        const bool isIdle = m_verdict.kind == RunVerdict::Kind::Bubble;
+        std::string text = isIdle && isMostlyUneven() ? aboutSlowest(BusiestStage) : "";
+        const auto add = [&](VerdictPhrase which, double fraction, bool isMain) {
+            if (fraction >= negligibleCost && !isMain)
+                text += ' ' + phrase(which, {seconds(fraction * m_verdict.totalSeconds)});
+        };
+        add(BubbleAdds, costs.bubble - costs.unevenSplit, isIdle && !isMostlyUneven());
+        add(UnevenSplitAdds, costs.unevenSplit, isIdle && isMostlyUneven());
+        add(CommunicationAdds, costs.communication, !isIdle);
+        if (costs.communication >= negligibleCost
+            && (costs.schedule == PipelineSchedule::GPipe
+                || costs.schedule == PipelineSchedule::OneFOneB))
             text += ' '
                 + phrase(costs.schedule == PipelineSchedule::GPipe ? SendsAhead : AwaitsRoundTrips);
         return text;
+    }
+
+    /// The larger part of a pipeline's idle time: filling and draining, or waiting for one stage.
+    std::string idleStages() const {
+        const double uneven
+            = pipeline().bubble > 0 ? pipeline().unevenSplit / pipeline().bubble : 0;
+        return phrase(isMostlyUneven() ? UnevenSplit : Bubble,
+            {seconds(std::max(uneven, 1 - uneven) * m_verdict.costSeconds), perUnit(total())});
     }
 
     std::string aboutUnapplied() const {
@@ -403,29 +406,22 @@ private:
             {node(disruption.node), node(disruption.peer)});
     }
 
-    std::string observed() const {
-        std::string cores;
+    std::string aboutCores() const {
         if (m_verdict.sharedCores)
-            cores = sharedCoresText() + ' ';
-        else if (m_verdict.slowerThanCalibrated > 0)
-            cores = phrase(BusyCores, {factor(m_verdict.slowerThanCalibrated)}) + ' ';
-        return cores
-            + phrase(m_verdict.script ? ObservedMean : Observed,
-                {seconds(m_verdict.computeShare * m_verdict.totalSeconds),
-                    perUnit(m_verdict.totalSeconds)})
-            + aboutSlowest(WaitedFor);
+            return ' ' + sharedCoresText();
+        return m_verdict.slowerThanCalibrated > 0
+            ? ' ' + phrase(BusyCores, {factor(m_verdict.slowerThanCalibrated)})
+            : std::string();
     }
 
-    std::string scriptCommunication(const RunVerdict::Script& script) const {
-        constexpr std::array limits{Communication, MostlyLatency, MostlyBandwidth};
+    std::string aboutCostliestLine() const {
+        const RunVerdict::Script script = m_verdict.script.value_or(RunVerdict::Script());
         const std::string calls
             = fixedText(script.calls, script.calls == std::round(script.calls) ? 0 : 2);
-        return cost(limits[static_cast<std::size_t>(script.limit)])
-            + (script.line == 0 ? ""
+        return script.line == 0 ? std::string()
                                 : ' '
-                        + phrase(CostliestLine,
-                            {std::to_string(script.line), number(calls),
-                                number(byteText(script.bytes))}));
+                + phrase(CostliestLine,
+                    {std::to_string(script.line), number(calls), number(byteText(script.bytes))});
     }
 
     std::string aboutBusiestRank() const {
@@ -438,6 +434,9 @@ private:
     }
 
     VerdictPhrase communication() const {
+        if (m_verdict.script)
+            return std::array{Communication, MostlyLatency,
+                MostlyBandwidth}[static_cast<std::size_t>(m_verdict.script->limit)];
         const VerdictPhrase plain = m_verdict.serverLinkBusy < 0.5 ? Communication
             : m_verdict.hasSpareServerCapacity                     ? OwnTransfers
             : m_verdict.servers == 1                               ? OnlyServerLink
@@ -461,14 +460,13 @@ private:
     std::string eager() const {
         const double saved = m_verdict.costSeconds;
         const std::string synchronous = perUnit(total() + saved);
-        const std::string time = std::abs(saved) < negligibleCost * m_verdict.totalSeconds
+        return std::abs(saved) < negligibleCost * m_verdict.totalSeconds
             ? phrase(EagerEqual, {synchronous})
             : phrase(saved > 0 ? EagerSaves : EagerLoses, {seconds(std::abs(saved)), synchronous});
-        return time + aboutRemainingCost() + aboutSlowLinks();
     }
 
     std::string aboutContributions() const {
-        if (m_verdict.omitsMainCost && m_verdict.staleShare + m_verdict.skippedShare == 0)
+        if (m_verdict.staleShare + m_verdict.skippedShare == 0)
             return {};
         return hasContributions(m_verdict) ? ' '
                 + phrase(
@@ -476,40 +474,60 @@ private:
                                            : std::string();
     }
 
-    std::string sentences() const {
+    std::string mainCost() const {
         switch (m_verdict.kind) {
         case RunVerdict::Kind::TooFewSteps:
             break;
         case RunVerdict::Kind::Disrupted:
             return disrupted();
         case RunVerdict::Kind::Observed:
-            return observed();
+            return phrase(m_verdict.script ? ObservedMean : Observed,
+                {seconds(m_verdict.computeShare * m_verdict.totalSeconds),
+                    perUnit(m_verdict.totalSeconds)});
         case RunVerdict::Kind::Computation:
-            return cost(computation()) + aboutStragglers();
+            return cost(computation());
         case RunVerdict::Kind::Stragglers:
         case RunVerdict::Kind::VaryingTimes:
             return cost(byStragglers(OneStraggler, Stragglers, VaryingTimes));
         case RunVerdict::Kind::UnequalWork:
-            return cost(UnequalWork) + aboutBusiestRank() + aboutStragglers();
+            return cost(UnequalWork);
         case RunVerdict::Kind::Loading:
-            return cost(Loading) + aboutStragglers();
+            return cost(Loading);
         case RunVerdict::Kind::Communication:
-            if (m_verdict.script)
-                return scriptCommunication(*m_verdict.script) + aboutStragglers();
-            return cost(communication()) + aboutPipeline() + aboutSlowLinks() + aboutStragglers();
+            return cost(communication());
         case RunVerdict::Kind::SlowLinks:
-            return slowLinks() + aboutStragglers();
+            return slowLinks();
         case RunVerdict::Kind::ServerUpdates:
-            return cost(ServerUpdates) + aboutStragglers();
+            return cost(ServerUpdates);
         case RunVerdict::Kind::Compression:
-            return cost(CompressionTime) + aboutStragglers();
+            return cost(CompressionTime);
         case RunVerdict::Kind::Bubble:
-            return (m_verdict.script ? cost(ScriptBubble) : idleStages(m_verdict.costSeconds, true))
-                + aboutPipeline() + aboutBusiestRank() + aboutStragglers();
+            return m_verdict.script ? cost(ScriptBubble) : idleStages();
         case RunVerdict::Kind::EagerSaving:
             return eager();
         }
         return phrase(TooFewSteps);
+    }
+
+    std::string otherCosts() const {
+        switch (m_verdict.kind) {
+        case RunVerdict::Kind::TooFewSteps:
+        case RunVerdict::Kind::Disrupted:
+        case RunVerdict::Kind::Stragglers:
+        case RunVerdict::Kind::VaryingTimes:
+            return {};
+        case RunVerdict::Kind::Observed:
+            return aboutSlowest(WaitedFor) + aboutCores();
+        case RunVerdict::Kind::EagerSaving:
+            return aboutRemainingCost() + aboutSlowLinks();
+        case RunVerdict::Kind::Communication:
+            return aboutCostliestLine() + aboutPipeline() + aboutSlowLinks() + aboutStragglers();
+        case RunVerdict::Kind::Bubble:
+        case RunVerdict::Kind::UnequalWork:
+            return aboutPipeline() + aboutBusiestRank() + aboutStragglers();
+        default:
+            return aboutStragglers();
+        }
     }
 
     const RunVerdict& m_verdict;
@@ -518,8 +536,50 @@ private:
 
 } // namespace
 
+int stragglerCount(const Scenario& scenario, std::size_t slowerWorkers) {
+    const auto count = static_cast<int>(slowerWorkers);
+    if (!computeTimesVary(scenario))
+        return count;
+    const auto& all = scenario.cluster.stragglers;
+    return std::ranges::count(all, StragglerKind::Fixed, &Straggler::kind) > 0 ? std::max(2, count)
+                                                                               : 0;
+}
+
+void RunVerdict::takeCosts(const Scenario& scenario, const StepParts& parts, double steps) {
+    const Kind slow = stragglers > 0 ? Kind::Stragglers : Kind::VaryingTimes;
+    const double communication = parts.communication(), step = parts.sum();
+    const std::array<std::tuple<Kind, double, LinkCause>, stepPartCount> costs{
+        {{slow, parts[StepPart::Stragglers], {}}, {Kind::SlowLinks, parts[StepPart::SlowLinks], {}},
+            {Kind::Communication, communication, LinkCause::Loss},
+            {Kind::Communication, communication, LinkCause::Jitter},
+            {Kind::Communication, communication, {}},
+            {Kind::Communication, communication, LinkCause::Latency},
+            {Kind::ServerUpdates, parts[StepPart::Update], {}},
+            {Kind::Compression, parts[StepPart::Compression], {}},
+            {Kind::Bubble, parts.idleStages(), {}}, {Kind::Bubble, parts.idleStages(), {}}, {},
+            {Kind::Computation, parts.sum(StepPart::Recomputation), {}}}};
+    std::tie(kind, costSeconds, linkCause) = costs.at(std::to_underlying(largestCost(parts)));
+    costSeconds *= steps;
+    if (kind == Kind::SlowLinks)
+        slowLinkSeconds = costSeconds;
+    if (withoutStragglers(scenario) != scenario || parts[StepPart::Stragglers] != 0)
+        stragglerSeconds = parts[StepPart::Stragglers] * steps;
+    if (const ParallelGrid grid = gridOf(scenario); grid.stages > 1)
+        pipeline = {parts.idleStages() / step, communication / step,
+            grid.workers() == grid.stages && grid.microbatches > grid.stages
+                ? std::optional(grid.schedule)
+                : std::nullopt,
+            parts[StepPart::UnevenSplit] / step};
+}
+
+VerdictSentences verdictSentences(const RunVerdict& verdict, const TextLanguage& language) {
+    return VerdictWriter(verdict, language).parts();
+}
+
 std::string verdictText(const RunVerdict& verdict, const TextLanguage& language) {
-    return VerdictWriter(verdict, language).text();
+    const VerdictSentences all = verdictSentences(verdict, language);
+    return (all.warning.empty() ? "" : all.warning + ' ') + all.cause + all.otherCosts
+        + all.sideEffects;
 }
 
 std::span<const char* const> verdictPatterns() {

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "engine/base/text_language.h"
+#include "engine/reasons/step_parts.h"
 #include "engine/trace/phases.h"
 
 #include <nlohmann/json_fwd.hpp>
@@ -19,8 +20,8 @@ struct SharedCores {
     int processes = 0, cores = 0;
 };
 
-/// The largest cost of a phase of a run. A cost is the time that disappears without its cause, for
-/// the same samples. All times are seconds per `unit`.
+/// The largest cost of a phase of a run. A cost is a part of StepParts, for the same
+/// samples. All times are seconds per `unit`.
 struct RunVerdict {
     enum class Kind : std::uint8_t {
         TooFewSteps,
@@ -123,10 +124,13 @@ struct RunVerdict {
     bool hasSpareServerCapacity = false;
     /// Eager-SGD is faster than without stragglers, as late workers compute during the allreduce.
     bool gainsFromLateWorkers = false;
-    /// The reader already has a cause, so the text names no cost. It may then be empty.
-    bool omitsMainCost = false;
     bool isReproduced = true; ///< see ReproductionCheck
+
+    /// Names the largest of the parts, of which `steps` make one unit.
+    void takeCosts(const Scenario&, const StepParts&, double steps = 1);
 };
+/// For RunVerdict::stragglers. With random times, some worker is slower on average by chance.
+int stragglerCount(const Scenario&, std::size_t slowerWorkers);
 /// Every eager run ends with a few gradients pending. They are worth a mention from this share on.
 inline constexpr double notableUnappliedShare = 0.02;
 
@@ -134,7 +138,14 @@ inline constexpr std::array<std::string_view, 14> verdictKindIds{"too-few-steps"
     "observed", "computation", "stragglers", "varying-times", "communication", "server-updates",
     "bubble", "eager-saving", "slow-links", "unequal-work", "loading", "compression"};
 
-/// One to three sentences: "The straggler costs 1 s of 2.34 s per epoch."
+struct VerdictSentences {
+    std::string cause; ///< one sentence
+    std::string warning; ///< that the model has learned nothing
+    std::string otherCosts; ///< this and the next begin with a space
+    std::string sideEffects; ///< such as stale gradients
+};
+VerdictSentences verdictSentences(const RunVerdict&, const TextLanguage& = {});
+/// All of them: "The straggler costs 1 s of 2.34 s per epoch."
 std::string verdictText(const RunVerdict&, const TextLanguage& = {});
 /// All English patterns, with %1, %2 and %3 for their values.
 std::span<const char* const> verdictPatterns();

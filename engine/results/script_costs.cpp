@@ -2,7 +2,7 @@
 #include "engine/results/script_costs.h"
 
 #include "engine/base/error.h"
-#include "engine/results/counterfactuals.h"
+#include "engine/reasons/step_parts.h"
 #include "engine/scenario/cluster/stragglers.h"
 #include "engine/scenario/code/script_trace.h"
 #include "engine/scenario/presets/cluster_links.h"

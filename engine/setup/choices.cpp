@@ -205,16 +205,26 @@ std::vector<Choice> networkChoices(const Scenario& shown) {
             setRacks(scenario.cluster, racks);
         };
     ClusterSettings racked = shown.cluster;
-    if (racked.racks == 1)
+    const ClusterSettings usual;
+    if (racked.racks == 1) { // the entry does not name the previous network's delays
+        racked.latencyS = usual.latencyS;
+        racked.jitterS = racked.loss = 0;
         setRacks(racked, fewestRacks(racked.workers));
+    }
+    QString uplink = rateText(racked.betweenRacks.bandwidthBitsPerS);
+    if (racked.betweenRacks.latencyS != usual.latencyS)
+        uplink += QStringLiteral(", ") + durationText(racked.betweenRacks.latencyS);
     if (racked.racks > 1)
         choices.push_back({QCoreApplication::translate("Choices", "%1 racks, %2")
-                               .arg(QString::number(racked.racks),
-                                   rateText(racked.betweenRacks.bandwidthBitsPerS)),
+                               .arg(QString::number(racked.racks), uplink),
             [racked](Scenario& scenario) {
-                scenario.cluster.emulate = true;
-                scenario.cluster.racks = racked.racks;
-                scenario.cluster.betweenRacks = racked.betweenRacks;
+                ClusterSettings& cluster = scenario.cluster;
+                cluster.emulate = true;
+                cluster.racks = racked.racks;
+                cluster.betweenRacks = racked.betweenRacks;
+                cluster.latencyS = racked.latencyS;
+                cluster.jitterS = racked.jitterS;
+                cluster.loss = racked.loss;
             },
             QCoreApplication::translate("Choices", "%1 between the racks, %2 within each")
                 .arg(rateText(racked.betweenRacks.bandwidthBitsPerS),

@@ -67,7 +67,9 @@ ModelList::ModelList(const ScenarioRequest& request)
 void ModelList::addMlps() {
     const Scenario &own = m_mlp.scenario(), &origin = m_mlp.origin();
     std::vector<std::vector<int>> all = shallowLayers(own);
-    const std::vector<int> deep = deepLayers(own);
+    Scenario shallow = own; // so that the entry does not depend on the present width
+    shallow.model.layers = all.front();
+    const std::vector<int> deep = deepLayers(shallow);
     all.push_back(deep);
     for (const Scenario* known : {&origin, &own})
         if (known->data.source == own.data.source
@@ -79,7 +81,11 @@ void ModelList::addMlps() {
         if (layers == deep)
             m_choices.push_back(
                 {QCoreApplication::translate("Choices", "MLP, %1 layers").arg(deep.size() - 1),
-                    [](Scenario& scenario) { scenario = withDeepModel(scenario); },
+                    [deep, layers = all.front()](Scenario& scenario) {
+                        if (deepLayers(scenario) != deep)
+                            scenario = withScaledModel(scenario, layers);
+                        scenario = withDeepModel(scenario);
+                    },
                     layersText(deep)});
         else
             m_choices.push_back(

@@ -6,6 +6,7 @@
 #include "engine/scenario/cluster/compute_times.h"
 #include "engine/scenario/code/script_trace.h"
 #include "engine/scenario/partition/parallel_grid.h"
+#include "engine/scenario/presets/transformer_presets.h"
 #include "engine/scenario/presets/workload_presets.h"
 #include "engine/scenario/schema/scenario_json.h"
 #include "engine/scenario/validation/split_validation.h"
@@ -61,6 +62,13 @@ QString rackText(const ClusterSettings& cluster) {
                             .arg(rateText(cluster.betweenRacks.bandwidthBitsPerS));
 }
 
+QString innerLinkText(const ClusterSettings& cluster) {
+    const QString rate = rateText(cluster.bandwidthBitsPerS);
+    return cluster.latencyS == ClusterSettings().latencyS
+        ? rate
+        : QStringLiteral("%1, %2").arg(rate, durationText(cluster.latencyS));
+}
+
 /// Empty for the compute time and batch size of the default scenario.
 QString computeText(const Scenario& scenario) {
     static const Scenario usual = scenarioFromJson(builtInScenarios().front().text);
@@ -75,32 +83,53 @@ QString computeText(const Scenario& scenario) {
                                                  : SetupSummaryText::tr("varying compute times");
 }
 
-/// Settings that another fact or a list of the bar shows, and those that only tune a run.
+/// Settings that another fact or a list of the bar shows, or that change no time.
 bool isShownElsewhere(const std::string& path, const std::vector<ArchitectureOption>& options) {
     constexpr std::array prefixes{"seed", "model.layers", "model.init", "model.loss",
         "cluster.workers", "cluster.emulate", "cluster.bandwidth", "cluster.latency",
-        "cluster.segment", "cluster.gradient_bytes", "cluster.racks", "cluster.gpu",
-        "cluster.between_racks.bandwidth", "cluster.between_racks.latency", "cluster.compute",
-        "cluster.stragglers", "cluster.nodes", "cluster.machines", "cluster.allreduce",
-        "training.batch", "training.accumulation", "training.epoch", "training.steps",
-        "training.learning_rate", "architecture.kind", "architecture.on_death",
-        "architecture.quota", "architecture.units", "architecture.bucket", "architecture.piece",
-        "architecture.layer_times", "architecture.data_parallel", "architecture.tensor_parallel",
-        "architecture.policies", "architecture.activation_window"};
+        "cluster.gradient_bytes", "cluster.racks", "cluster.gpu", "cluster.between_racks.bandwidth",
+        "cluster.between_racks.latency", "cluster.compute", "cluster.stragglers", "cluster.nodes",
+        "cluster.machines", "cluster.allreduce", "training.batch", "training.accumulation",
+        "training.epoch", "training.steps", "training.learning_rate", "architecture.kind",
+        "architecture.on_death", "architecture.data_parallel", "architecture.tensor_parallel",
+        "model.transformer", "training.recompute", "training.precision"};
     return (path.starts_with("data.") && path != "data.deal")
         || std::ranges::count(options, path, &ArchitectureOption::path) > 0
         || std::ranges::any_of(
             prefixes, [&](const char* start) { return path.starts_with(start); });
 }
 
+/// Settings that come with a model or an architecture, and are named only if they were changed.
+bool isTuning(const std::string& path, const Scenario& scenario) {
+    constexpr std::array prefixes{"cluster.segment", "architecture.quota", "architecture.units",
+        "architecture.bucket", "architecture.piece", "architecture.layer_times",
+        "architecture.policies", "architecture.activation_window"};
+    return scenario.model.transformer || std::ranges::any_of(prefixes, [&](const char* start) {
+        return path.starts_with(start);
+    });
+}
+
+/// What the user gets by choosing the scenario's model and architecture.
+Scenario chosenScenario(const Scenario& scenario) {
+    const std::optional<TransformerSettings>& model = scenario.model.transformer;
+    const TransformerPreset* transformer = model ? transformerPresetOf(*model) : nullptr;
+    const WorkloadPreset* workload = workloadPresetOf(scenario);
+    Scenario chosen = transformer ? transformerScenario(*transformer)
+        : workload                ? workloadScenario(*workload)
+                                  : Scenario();
+    return ScenarioRequest(chosen).withArchitecture(scenario.architecture.kind).adapted().scenario;
+}
+
 QStringList otherSettingTexts(const Scenario& scenario) {
     static const Scenario defaults;
+    const Scenario chosen = chosenScenario(scenario);
     const std::vector<ArchitectureOption> options = mainOptions(scenario);
     QStringList texts;
     for (const ScenarioField& field : scenarioFields()) {
         if (!field.setting.value || field.setting.effect == Effect::Neither
             || isShownElsewhere(field.path(), options) || !field.isFor(scenario)
-            || field.valueText(scenario) == field.valueText(defaults))
+            || field.valueText(scenario)
+                == field.valueText(isTuning(field.path(), scenario) ? chosen : defaults))
             continue;
         texts << (field.setting.type == SettingType::List
                 ? field.labelText()
@@ -133,15 +162,14 @@ QStringList setupFacts(const Scenario& scenario, bool besideLists) {
             facts << techniqueName(scenario);
         facts << batch << gpusText(scenario.cluster) << sequenceText(scenario)
               << precisionText(scenario) << SetupSummaryText::tr("timing only");
-        return facts.mid(besideLists ? 1 : 0);
+        return besideLists ? facts.mid(1) + otherSettingTexts(scenario) : facts;
     }
     QStringList facts{
         besideLists ? QString() : SetupSummaryText::tr("Model %1").arg(briefModelText(scenario))};
     if (splitsModel(scenario.architecture.kind) && hasValidSplit(scenario))
         facts << splitText(grid);
     facts << (besideLists && scenario.cluster.racks > 1 && scenario.cluster.emulate
-            ? SetupSummaryText::tr("%1 within a rack")
-                  .arg(rateText(scenario.cluster.bandwidthBitsPerS))
+            ? SetupSummaryText::tr("%1 within a rack").arg(innerLinkText(scenario.cluster))
             : rackText(scenario.cluster))
           << batch << computeText(scenario);
     facts << QString::fromUtf8(publishedGpuOf(scenario));

@@ -2,7 +2,6 @@
 #include "engine/simulated/step_pattern.h"
 
 #include "engine/scenario/cluster/stragglers.h"
-#include "engine/scenario/cluster/topology.h"
 #include "engine/sim/simulation.h"
 #include "engine/strategies/run_plan.h"
 
@@ -95,27 +94,12 @@ private:
 class WorkerTraces final : public TraceSink {
 public:
     explicit WorkerTraces(const Scenario& scenario)
-        : m_workers(static_cast<std::size_t>(scenario.cluster.workers))
-        , m_rackSize(rackSize(scenario)) { }
-    void message(const MessageEvent& event) override {
-        add(event.from, event);
-        if (event.from < std::ssize(m_workers) && event.from / m_rackSize != event.to / m_rackSize)
-            m_leaving[event.from / m_rackSize] += event.bytes.value;
-    }
+        : m_workers(static_cast<std::size_t>(scenario.cluster.workers)) { }
+    void message(const MessageEvent& event) override { add(event.from, event); }
     void state(const StateEvent& event) override { add(event.node, event); }
     void step(const StepEvent& /*event*/) override { }
     void snapshot(const Snapshot& /*part*/) override { }
     const NodeTrace& of(Rank worker) const { return m_workers[static_cast<std::size_t>(worker)]; }
-    /// Racks that differ only by the odd values of their chunks give their mean, as the formula
-    /// does.
-    double mostLeavingOneRack() const {
-        double most = 0, mean = 0;
-        for (const auto& [rack, bytes] : m_leaving) {
-            most = std::max(most, bytes);
-            mean += bytes / static_cast<double>(m_leaving.size());
-        }
-        return most < 1.001 * mean ? mean : most;
-    }
 
 private:
     template <typename Event>
@@ -125,8 +109,6 @@ private:
     }
 
     std::vector<NodeTrace> m_workers;
-    int m_rackSize;
-    std::map<int, double> m_leaving; ///< bytes, by rack
 };
 
 Rank longestSender(const Scenario& scenario, const std::vector<NodeAccount>& accounts) {
@@ -175,7 +157,6 @@ StepPattern simulateStepPattern(Scenario scenario, const PatternOptions& options
     StepPattern means = trace.between(
         std::min(std::max(period, last / 4 / period * period), last - period), last);
     means.worker = worker;
-    means.bytesLeavingRack = traces.mostLeavingOneRack() / static_cast<double>(steps);
     if (options.shownSteps == 0)
         return withoutEvents(means);
     const Step end = std::max(last, options.shownSteps + period);
@@ -184,7 +165,6 @@ StepPattern simulateStepPattern(Scenario scenario, const PatternOptions& options
         || std::abs(shown.sending - means.sending) > maxDeviation)
         return withoutEvents(means);
     shown.worker = worker;
-    shown.bytesLeavingRack = means.bytesLeavingRack;
     shown.hasEvents = true;
     return shown;
 }

@@ -26,7 +26,6 @@ struct StepPattern {
     std::vector<Span> hiddenSends; ///< during computation
     std::vector<double> stepStarts, hopStarts;
     double bytes = 0; ///< that it sends per step
-    double bytesLeavingRack = 0; ///< per step, from the rack or node that sends most to others
 };
 
 struct PatternOptions {

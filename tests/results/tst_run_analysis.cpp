@@ -264,11 +264,12 @@ private slots:
         QVERIFY(!verdictIn(analysed(onInstantLinks(scenario))).gainsFromLateWorkers);
     }
 
-    void aReaderWhoHasACauseGetsOnlyTheSideEffects() {
-        RunVerdict verdict{.kind = VerdictKind::EagerSaving, .omitsMainCost = true};
-        QCOMPARE(verdictText(verdict), "");
+    void sideEffectsStandApartFromTheCause() {
+        RunVerdict verdict{.kind = VerdictKind::EagerSaving};
+        QCOMPARE(verdictSentences(verdict).sideEffects, "");
         verdict.staleShare = 0.5;
-        QCOMPARE(verdictText(verdict), "Of all contributions, 50 % are stale and 0 % are skipped.");
+        QCOMPARE(verdictSentences(verdict).sideEffects,
+            " Of all contributions, 50 % are stale and 0 % are skipped.");
     }
 
     void aLoneWorkerIsNoStraggler() {

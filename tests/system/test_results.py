@@ -122,6 +122,24 @@ class Results(Case):
         self.assertNear(seconds("changed", slower), (fast + slow) / 2, 0.05)
         self.assertLess(seconds("straggler", STRAGGLER), 1.05 * fast)
 
+    def test_a_cause_quotes_the_same_amounts_in_both_orders(self):
+        for factor in (1, 2, 4):
+            self.cli("simulate first-run --architecture ps --set workers=8 --set epochs=2 "
+                     f'--set stragglers=[{{"kind":"fixed","worker":3,"factor":{factor}}}] -o x{factor}.ringside')
+
+        def last_amount(first, second):
+            verdict = re.search("verdict: (.*)", self.cli(f"compare x{first}.ringside x{second}.ringside").stdout)[1]
+            return re.findall(r"[\d.]+ m?s", verdict)[-1:]
+
+        self.assertEqual(last_amount(1, 4), last_amount(4, 1))
+        self.assertTrue(last_amount(1, 4))
+        self.assertEqual(last_amount(2, 1), [])  # the server's queue hides that straggler
+
+    def test_a_short_run_has_the_headline_of_its_prediction(self):
+        results = [re.search("result: (.*)", self.cli(f"simulate bert-large --architecture ring --set workers=16 {STRAGGLER} "
+                                                      f"--set steps={steps}").stdout)[1] for steps in (2, 20)]
+        self.assertEqual(*results)
+
     def test_the_training_loss_is_drawn_only_at_the_ends_of_epochs(self):
         self.cli("sweep first-run --simulate --train --set epochs=3 --vary workers=4 --repeat 1 "
                  "--target test_accuracy=0.75 --out s")

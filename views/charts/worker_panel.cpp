@@ -174,8 +174,6 @@ void WorkerPanel::paintBars(QPainter& painter) const {
     if (m_navigator->isShown() && player.hasSlice() && player.mode() != LensMode::Live
         && !m_results.tried().illustrated())
         moment.cursor = cursorOnBar(bars()->back(), player.slice(), player.moment());
-    moment.waits = waits().seconds();
-    moment.baselineWaits = waits().baselineSeconds();
     moment.omitsBars = baselineStep().has_value();
     panelPainter().paintBars(painter, *bars(), moment, m_results.answer());
 }

@@ -42,6 +42,7 @@ CurvesPage::CurvesPage(WhatIfModel& model, RunResults& results, AdvicePanel* adv
     , m_bars(new CursorBars)
     , m_whyButton(new QPushButton(tr("Why?")))
     , m_validation(new QPushButton(tr("How far off is this?")))
+    , m_equations(new QPushButton(tr("Equations")))
     , m_why(new MarkupView)
     , m_breakdown(createBreakdown())
     , m_advice(advice) {
@@ -118,7 +119,12 @@ QWidget* CurvesPage::createBreakdown() {
     panel->setObjectName(QStringLiteral("panel"));
     m_whyButton->setObjectName(QStringLiteral("compact"));
     m_whyButton->setCheckable(true);
-    m_whyButton->setToolTip(tr("Show the whole answer, its calculation and the equations"));
+    m_whyButton->setToolTip(tr("Show the whole answer and its calculation"));
+    m_equations->setObjectName(QStringLiteral("compact"));
+    m_equations->setCheckable(true);
+    m_equations->setToolTip(tr("Show the corrected equation beside that of the first paper"));
+    m_equations->hide();
+    connect(m_equations, &QPushButton::toggled, this, &CurvesPage::showWhy);
     m_why->setAccessibleName(tr("Calculation and equations"));
     m_why->setObjectName(QStringLiteral("paper"));
     m_why->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
@@ -129,6 +135,7 @@ QWidget* CurvesPage::createBreakdown() {
     auto* header = new QHBoxLayout;
     header->addWidget(m_cursorTitle, 1);
     header->addWidget(m_validation);
+    header->addWidget(m_equations);
     header->addWidget(m_whyButton);
     auto* column = new QVBoxLayout(panel);
     column->setContentsMargins(12, 6, 10, 6);
@@ -210,7 +217,7 @@ SetupAnswer CurvesPage::setupAnswer() const {
         return whatIfAnswer(*cursor);
     SetupAnswer answer = *shared;
     if (!simulationInput(m_model.setup().scenario))
-        answer.cause.prepend(tr("This time is from the run.") + u' ');
+        answer.note.prepend(tr("This time is from the run.") + u' ');
     return answer;
 }
 
@@ -241,6 +248,9 @@ void CurvesPage::showHeadline() {
 }
 
 void CurvesPage::showWhy() {
+    const bool hasEquations = !supports(m_model.setup().scenario, Capability::GpuCosts)
+        && m_model.question().result != WhatIfResult::Memory;
+    m_equations->setVisible(m_whyButton->isChecked() && hasEquations);
     if (!m_whyButton->isChecked())
         return;
     const std::optional<WhatIfCurves>& cursor = m_model.cursor();
@@ -250,15 +260,24 @@ void CurvesPage::showWhy() {
         return m_why->setPlainText(tr("Simulating …"));
     const WhatIfPoint& point = cursor->curves[0].points.begin()->second;
     const SetupAnswer whole = setupAnswer();
-    const QString html
+    QString html
         = QStringLiteral("<p><b>%1.</b> %2</p>")
               .arg(whole.headline().toHtmlEscaped(),
                   QStringList{whole.explanation(), whole.price.text, whole.price.explanation}
                       .join(u' ')
-                      .toHtmlEscaped())
-        + (cursor->result == WhatIfResult::Memory ? memoryText(point.setup.scenario)
-                                                  : equationText(point.setup.scenario, point.input,
-                                                        point.estimate, m_measurements, m_theme));
+                      .toHtmlEscaped());
+    if (m_model.question().prepared) // the headline is its answer
+        html.prepend(QStringLiteral("<p><b>%1.</b> %2</p><p>%3</p>")
+                .arg(m_answer.headline().toHtmlEscaped(), m_answer.cause.toHtmlEscaped(),
+                    tr("At the marked point:")));
+    if (cursor->result == WhatIfResult::Memory)
+        html += memoryText(point.setup.scenario);
+    else if (hasEquations && m_equations->isChecked())
+        html = equationText(
+            point.setup.scenario, point.input, point.estimate, m_measurements, m_theme);
+    else
+        html += calculationHtml(point.input, point.estimate)
+            + QStringLiteral("<p>%1</p>").arg(whole.calculation.toHtmlEscaped());
     const int position = m_why->verticalScrollBar()->value(); // a live run updates the answer
     m_why->setHtml(html);
     m_why->verticalScrollBar()->setValue(position);

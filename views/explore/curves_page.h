@@ -82,6 +82,7 @@ private:
     CursorBars* m_bars;
     QPushButton* m_whyButton;
     QPushButton* m_validation;
+    QPushButton* m_equations; ///< shows them in place of the calculation
     MarkupView* m_why;
     QWidget* m_breakdown;
     AdvicePanel* m_advice;

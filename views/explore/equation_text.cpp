@@ -139,16 +139,19 @@ QString comparison(const theory::Prediction& prediction, std::optional<double> s
 
 } // namespace
 
-QString equationText(const Scenario& scenario, const ModelInput& input,
-    const EpochEstimate& estimate, const Measurements& measurements, const Theme& theme) {
+QString calculationHtml(const ModelInput& input, const EpochEstimate& estimate) {
     const Calculation calculation = calculationOf(input, estimate, engineLanguage());
-    QString html = QStringLiteral("<p><b>%1</b><br>%2</p>")
-                       .arg(latin(calculation.text()),
-                           calculationRemark(calculation, estimate).toHtmlEscaped());
-    if (supports(scenario, Capability::GpuCosts))
-        return html
+    const QString html = QStringLiteral("<p><b>%1</b><br>%2</p>")
+                             .arg(latin(calculation.text()),
+                                 calculationRemark(calculation, estimate).toHtmlEscaped());
+    return !supports(input.scenario, Capability::GpuCosts) ? html
+                                                           : html
             + QCoreApplication::translate(
                 "EquationText", "<p>Layouts shows the textbook calculation beside Ringside's.</p>");
+}
+
+QString equationText(const Scenario& scenario, const ModelInput& input,
+    const EpochEstimate& estimate, const Measurements& measurements, const Theme& theme) {
     const theory::Constants constants
         = theory::constantsOf(input.scenario, input.samples, input.computeSeconds);
     const Architecture& kind = architecture(scenario.architecture.kind);
@@ -158,9 +161,9 @@ QString equationText(const Scenario& scenario, const ModelInput& input,
     std::optional<MeasuredPoint> measured = measurements.point(scenario);
     if (measured)
         measured->mean /= whole;
-    html += QStringLiteral("<h3>%1</h3><p>%2</p>")
-                .arg(QCoreApplication::translate("EquationText", "Corrected equation"),
-                    constantsLine(constants));
+    QString html = QStringLiteral("<h3>%1</h3><p>%2</p>")
+                       .arg(QCoreApplication::translate("EquationText", "Corrected equation"),
+                           constantsLine(constants));
     const bool splits = splitsModel(executedKind(scenario));
     if (splits)
         html += QStringLiteral("<p>%1</p>").arg(gridLine(scenario));

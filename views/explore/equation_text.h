@@ -10,8 +10,10 @@ namespace ringside {
 
 class Measurements;
 
-/// *Why?* as rich text: the estimate as one line of arithmetic, the corrected equation term by
-/// term, then the published one, and how both compare with the simulation and with runs.
+/// The estimate as one line of arithmetic, in rich text.
+QString calculationHtml(const ModelInput& input, const EpochEstimate& estimate);
+/// The corrected equation term by term, then the published one, and how both compare with the
+/// simulation and with runs. Not for a transformer.
 QString equationText(const Scenario& scenario, const ModelInput& input,
     const EpochEstimate& estimate, const Measurements& measurements, const Theme& theme);
 /// The same for memory: what the worker that needs most keeps in it.

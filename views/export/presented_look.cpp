@@ -176,8 +176,9 @@ double PresentedLook::paintAnswer(QPainter* painter) const {
         names.emplace_back(QTextLayout::FormatRange{start, length, {}})
             .format.setForeground(nameColours(m_theme)(colour));
     write(lead, large, m_theme.text, names);
+    write(answer.cause, m_font, m_theme.text);
     write(answer.price.text, bold, priceColour(m_theme.dark));
-    write(briefExplanation(answer), m_font, m_theme.text);
+    write(answer.note, small, m_theme.secondary);
     return top;
 }
 
@@ -190,8 +191,7 @@ void PresentedLook::paintPanel(QPainter& painter, const Places& places, const Ro
     panel.paintDeciding(painter, result.answer);
     if (const std::optional<StepBars>& bars = result.bars) {
         panel.paintBars(painter, *bars,
-            {moment ? cursorOnBar(bars->back(), slice, *moment) : std::nullopt,
-                result.waits.seconds(), places.omitsBars, result.waits.baselineSeconds()},
+            {moment ? cursorOnBar(bars->back(), slice, *moment) : std::nullopt, places.omitsBars},
             result.answer);
     } else {
         painter.setFont(places.font);

@@ -32,6 +32,7 @@ public:
     /// For the animation, or for those of several runs.
     QRectF stageRect() const { return m_step.stage; }
     /// For the picture of a pipeline.
+    Reason reason() const { return m_result->answer.mainReason(); }
     const std::optional<BaselineStep>& baselineStep() const { return m_baselineStep; }
     /// Whether its panel has the marks that the workers would otherwise have.
     bool showsContributions() const;

@@ -373,8 +373,10 @@ void StageAnimation::paintPanel(QPainter& painter, qsizetype number, QSizeF size
     const double timelineHeight
         = m_timeline ? std::min(m_timeline->preferredHeight(), 0.3 * area.height()) : 0;
     SceneContext context = m_annotator->context();
-    if (look)
+    if (look) {
         context.baselineStep = look->baselineStep();
+        context.reason = look->reason();
+    }
     StagePainter stage(m_scenario, theme, look ? look->font() : m_font,
         area.adjusted(1, titleHeight, 0, -timelineHeight), false, context);
     stage.setStep(m_scenario, m_rounds[moment.round].slice, m_rounds[moment.round].index);
@@ -383,7 +385,9 @@ void StageAnimation::paintPanel(QPainter& painter, qsizetype number, QSizeF size
     if (look && look->showsContributions())
         stage.omitContributions();
     stage.paintGround(painter);
-    stage.paintMoment(painter, content(number), caption);
+    StageFrame frame = content(number);
+    showReason(frame, context.reason);
+    stage.paintMoment(painter, frame, caption);
     if (!m_timeline)
         return;
     constexpr std::size_t stepsShown = 3;

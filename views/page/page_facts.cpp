@@ -148,7 +148,8 @@ QStringList nodeRow(const PageRun& run, const NodeAccount& node) {
 
 } // namespace
 
-QString pageSentence(const PageRun& run, SetupAnswer answer) {
+/// Why the run has no result; empty if it has one.
+static QString obstacleText(const PageRun& run) {
     const RunStore& store = run.store;
     if (const QString cycle = deadlockSentence(store.latestCalls()); run.unfinished
         && store.end()->topic == Topic::CodeDeadlock && !cycle.isEmpty()
@@ -156,21 +157,33 @@ QString pageSentence(const PageRun& run, SetupAnswer answer) {
         return cycle;
     if (run.unfinished)
         return capital(QString::fromStdString(store.end()->text)) + u'.';
-    if (const std::optional<Stall> stall = stallOf(store))
-        return stallSentence(*stall, store);
-    answer.cause = (departures(store.changes(), store.crew()) << answer.cause).join(u' ');
-    return answerParagraph(answer);
+    const std::optional<Stall> stall = stallOf(store);
+    return stall ? stallSentence(*stall, store) : QString();
+}
+
+static SetupAnswer withDepartures(SetupAnswer answer, const RunStore& store) {
+    answer.cause = (departures(store.changes(), store.crew()) << answer.cause).join(u' ').trimmed();
+    return answer;
+}
+
+QString pageSentence(const PageRun& run, SetupAnswer answer) {
+    const QString obstacle = obstacleText(run);
+    return obstacle.isEmpty() ? answerParagraph(withDepartures(std::move(answer), run.store))
+                              : obstacle;
 }
 
 std::string pageAnswer(const PageRun& run, const SetupAnswer& answer, const QString& name) {
-    const QString sentence = pageSentence(run, answer), headline = standaloneHeadline(answer);
+    const QString headline = standaloneHeadline(answer);
     const std::string prefix = name.isEmpty() ? "" : escaped(name) + ": ";
-    if (headline.isEmpty() || !sentence.startsWith(headline))
-        return "<p>" + prefix + escaped(sentence) + "</p>";
-    const QString &price = answer.price.text, cause = sentence.mid(headline.size() + 1).trimmed();
+    if (headline.isEmpty() || !obstacleText(run).isEmpty())
+        return "<p>" + prefix + escaped(pageSentence(run, answer)) + "</p>";
+    const auto paragraph = [](const std::string& attributes, const QString& text) {
+        return text.isEmpty() ? "" : "<p" + attributes + '>' + escaped(text) + "</p>";
+    };
     return "<h2 id=\"headline\">" + prefix + escaped(headline) + "</h2>"
-        + (price.isEmpty() ? "" : "<p id=\"price\">" + escaped(price) + "</p>") + "<p>"
-        + escaped(cause) + "</p>";
+        + paragraph("", withDepartures(answer, run.store).cause)
+        + paragraph(" id=\"price\"", answer.price.text)
+        + paragraph(" class=\"small\"", (answer.note + u' ' + answer.details).trimmed());
 }
 
 QString pageSetup(const PageRun& run, const PageRequest& request) {

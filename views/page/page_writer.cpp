@@ -152,6 +152,7 @@ void addAnswers(PageValues& values, const PageRequest& request, std::vector<Page
             answer.baseline.reset(); // only the last run has a panel
         }
         run.result = pageResult(run, answer, keepGoing);
+        run.annotator.setContext(run.scenario(), run.result->contextFrom(run.annotator.context()));
         if (!first)
             first = std::move(results);
     }

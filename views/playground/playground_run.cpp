@@ -88,20 +88,16 @@ QString calculationLine(const ModelInput& input, const EpochEstimate& estimate, 
         + (remark.isEmpty() ? QString() : QStringLiteral(". ") + remark);
 }
 
-QString runSummary(const RunResult& result, double seconds, const AnswerFacts& facts) {
+/// What the reader must know besides the cause.
+QString runNotes(const RunResult& result, const SetupAnswer& answer) {
     const Scenario& scenario = result.scenario;
     QStringList sentences;
     if (result.end.outcome != Outcome::Finished)
         sentences << PlaygroundText::tr("The run ended early: %1.")
                          .arg(QString::fromStdString(reasonOf(result)).remove(u'.'));
-    const bool wasChanged = PhaseList(scenario, result.changes).size() > 1;
-    if (wasChanged)
+    if (PhaseList(scenario, result.changes).size() > 1)
         sentences << PlaygroundText::tr(
             "This is the mean over the whole run, with its faults and changes.");
-    if (result.verdict && !memoryExcess(scenario))
-        sentences << (wasChanged
-                ? verdictWords(*result.verdict)
-                : causeText(*result.verdict, scenario, seconds, facts.difference.text));
     const RunMetrics metrics = runMetrics(result);
     if (const double work
         = double(metrics.gradients) / double(metrics.steps * scenario.cluster.workers);
@@ -111,7 +107,7 @@ QString runSummary(const RunResult& result, double seconds, const AnswerFacts& f
     if (!result.evaluations.empty() && !isRegression(scenario))
         sentences << PlaygroundText::tr("Test accuracy: %1.")
                          .arg(shareText(result.evaluations.back().testAccuracy));
-    return (sentences << facts.hint.condition).join(u' ').trimmed();
+    return (sentences << answer.details).join(u' ').trimmed();
 }
 
 /// With the request that loads its setup.
@@ -131,10 +127,14 @@ Json timeJson(const RunResult& result, const Scenario& whole, RunEffort effort) 
 }
 
 /// For the panel and the chart. `facts` are empty unless the baseline has been simulated.
-SetupAnswer answerOfRun(const Scenario& scenario, double seconds, AnswerFacts facts) {
-    facts.scenario = scenario;
+SetupAnswer answerOfRun(const RunResult& result, double seconds, AnswerFacts facts) {
+    facts.scenario = result.scenario;
     facts.own = {seconds};
-    return makeAnswer(facts);
+    facts.verdict = result.verdict;
+    SetupAnswer answer = makeAnswer(facts);
+    if (result.verdict && PhaseList(result.scenario, result.changes).size() > 1)
+        takeVerdict(answer, *result.verdict);
+    return answer;
 }
 
 /// @param wanted the steps of the whole run, if only a part was simulated
@@ -234,9 +234,12 @@ std::string playgroundRun(const Scenario& scenario, const PlaygroundRunOptions& 
     const AnswerFacts facts = options.setup && options.setup->baseline && simulationInput(scenario)
         ? simulatedFacts(*options.setup, false)
         : AnswerFacts();
+    const SetupAnswer shown = answerOfRun(result, time.at("seconds"), facts);
+    const QStringList summary{shown.own.fits ? shown.cause : QString(), runNotes(result, shown)},
+        why{calculationLine(input, model, options.effort), shown.calculation, facts.hint.condition};
     Json answer{{"hue", playgroundHue(scenario.architecture.kind)}, {"complete", !wanted},
-        {"summary", runSummary(result, time.at("seconds"), facts).toStdString()},
-        {"calculation", calculationLine(input, model, options.effort).toStdString()},
+        {"summary", summary.join(u' ').simplified().toStdString()},
+        {"calculation", why.join(u'\n').trimmed().toStdString()},
         {"extent", runExtent(result, wanted, options.effort).toStdString()},
         {"settings", mainSettings(scenario).join(QStringLiteral(", ")).toStdString()},
         {"time", time}, {"epochs", epochLines(result, model)}, {"nodes", nodeLines(result)}};
@@ -244,7 +247,8 @@ std::string playgroundRun(const Scenario& scenario, const PlaygroundRunOptions& 
         answer["offer"] = offerJson(*facts.hint.offer);
     if (simulation.train)
         answer["result"] = resultToJson(result);
-    run.result = pageResult(run, answerOfRun(scenario, time.at("seconds"), facts));
+    run.result = pageResult(run, shown);
+    run.annotator.setContext(scenario, run.result->contextFrom(context));
     const PageData page
         = pageData(run, animatedSteps(scenario, options), 1, [](double) { return true; });
     return "{\"page\":" + page.json + ',' + jsonText(answer).substr(1);

@@ -98,7 +98,7 @@ nlohmann::json triedJson(const nlohmann::json& request) {
                 .names)
             answer["sides"].push_back(name.toStdString());
     answer["tag"] = shown.baselineTag().toStdString();
-    answer["note"] = shown.cause.toStdString();
+    answer["note"] = shown.explanation().toStdString();
     return answer;
 }
 

@@ -1,10 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/results/answer_model.h"
 
-#include "engine/answer/difference.h"
 #include "engine/answer/short_simulation.h"
 #include "engine/answer/simulated_result.h"
-#include "engine/answer/win_hint.h"
 #include "engine/setup/adjusted_setup.h"
 #include "views/scenario/background_estimates.h"
 
@@ -38,50 +36,34 @@ AnswerModel::AnswerModel() {
 
 void AnswerModel::ask(std::optional<Question> question) {
     m_question = std::move(question);
-    const std::array inputs{m_question ? m_question->ownInput : std::nullopt,
-        m_question ? m_question->baselineInput : std::nullopt};
-    if (inputs[0] != m_sides[0].input)
-        m_verdict.reset();
-    bool isNew = false;
-    for (std::size_t side = 0; side < inputs.size(); ++side)
-        if (inputs[side] != m_sides[side].input) {
-            m_sides[side] = {inputs[side]};
-            isNew = true;
-        }
-    if (isNew)
-        m_difference = {};
-    if (std::exchange(m_hinted, m_question ? m_question->setup : std::nullopt) != m_hinted
-        || isNew) {
-        m_hint = {};
+    AnswerInputs inputs = m_question ? m_question->inputs() : AnswerInputs();
+    inputs.needsVerdict = true; // so that a run's first verdict restarts nothing
+    if (inputs != m_inputs) {
+        if (inputs.own != m_inputs.own || inputs.baseline != m_inputs.baseline)
+            m_found = {inputs.own == m_inputs.own ? m_found.own : SetupResult(),
+                inputs.baseline == m_inputs.baseline ? m_found.other : SetupResult()};
+        m_found.hint = {};
+        m_inputs = std::move(inputs);
         simulate();
     }
     updatePrice();
     compose();
 }
 
-/// The times come first, because the cause needs further simulations.
 void AnswerModel::simulate() {
-    if (!m_sides[0].input && !m_sides[1].input)
+    if (!m_inputs.own && !m_inputs.baseline)
         return m_job.cancel();
-    m_job.start([this, wanted = m_sides, needsCause = !m_verdict, setup = m_hinted,
-                    estimates = &BackgroundEstimates::instance()](const LatestJob::Control& job) {
+    m_job.start([this, inputs = m_inputs, estimates = &BackgroundEstimates::instance()](
+                    const LatestJob::Control& job) {
         const AnswerEstimator estimate = [&](const ModelInput& input) {
             return estimates->estimator(job.keepGoing)({input}, answerEffort).front();
         };
-        std::array<Simulated, 2> sides = wanted;
-        for (auto& [input, result] : sides)
-            if (input && !result.value)
-                result = timeOfEstimate(input->scenario, estimate(*input));
-        job.post([this, sides] { m_sides = sides; });
-        const std::optional<ModelInput>&own = sides[0].input, &other = sides[1].input;
-        if (own && other)
-            job.post(
-                [this, found = setupDifference(*own, *other, estimate)] { m_difference = found; });
-        if (own && other && setup)
-            job.post([this, hint = winHint(*setup, estimate)] { m_hint = hint; });
-        if (own && needsCause)
-            job.post(
-                [this, verdict = simulatedVerdict(*own, job.keepGoing)] { m_verdict = verdict; });
+        simulateAnswer(inputs, estimate, job.keepGoing, [&](const SimulatedAnswer& found) {
+            job.post([this, found] {
+                if (found.ownStep || !m_found.ownStep) // a known cause stays meanwhile
+                    m_found = found;
+            });
+        });
     });
 }
 
@@ -108,17 +90,15 @@ void AnswerModel::compose() {
         m_answer = {};
         return;
     }
-    const auto resultOf = [this](const Simulated& side) {
-        return side.input && !side.result.value ? SetupResult{.isPending = m_job.busy()}
-                                                : side.result;
-    };
+    SimulatedAnswer found = m_found;
+    found.own.isPending = m_inputs.own && !found.own.value && m_job.busy();
+    found.other.isPending = m_inputs.baseline && !found.other.value && m_job.busy();
     Question question{.facts = m_question->facts,
         .keepsOwnTime = m_question->keepsOwnTime,
         .baselineTime = m_question->baselineTime};
-    if (!m_verdict && m_sides[0].input && m_job.busy() && !question.keepsOwnTime)
-        question.facts.verdict.reset(); // the simulation's is about to replace it
-    m_answer = answerOfQuestion(
-        question, {resultOf(m_sides[0]), resultOf(m_sides[1]), m_verdict, m_difference, m_hint});
+    if (!found.ownStep && m_inputs.own && m_job.busy()) // the breakdown is about to give the cause
+        question.facts.verdict.reset();
+    m_answer = answerOfQuestion(question, found);
     if (!m_answer.own.hasResult && m_answer.own.fits)
         return;
     m_answer.price = m_price.line();
@@ -131,7 +111,8 @@ void AnswerModel::compose() {
 
 std::vector<std::pair<Scenario, double>> AnswerModel::simulatedTimes() const {
     std::vector<std::pair<Scenario, double>> times;
-    for (const auto& [input, result] : m_sides)
+    for (const auto& [input, result] :
+        {std::pair(m_inputs.own, m_found.own), std::pair(m_inputs.baseline, m_found.other)})
         if (input && result.value && !result.isApproximate)
             times.emplace_back(input->scenario, *result.value);
     return times;

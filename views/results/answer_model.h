@@ -5,7 +5,6 @@
 #include "engine/prediction/epoch_estimate.h"
 #include "views/results/price_model.h"
 
-#include <array>
 #include <optional>
 
 namespace ringside {
@@ -37,21 +36,13 @@ signals:
     void changed();
 
 private:
-    struct Simulated {
-        std::optional<ModelInput> input;
-        SetupResult result;
-    };
-
     void simulate();
     void updatePrice();
     void compose();
 
     std::optional<Question> m_question;
-    std::array<Simulated, 2> m_sides; ///< the setup, and then its baseline
-    std::optional<RunVerdict> m_verdict;
-    SetupDifference m_difference;
-    std::optional<ComparedSetup> m_hinted;
-    WinHint m_hint;
+    AnswerInputs m_inputs;
+    SimulatedAnswer m_found;
     SetupAnswer m_answer;
     std::optional<PricePair<Scenario>> m_priced;
     PricePair<bool> m_fixedRates{};

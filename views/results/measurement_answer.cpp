@@ -111,9 +111,9 @@ SetupAnswer measurementAnswer(const MeasurementRecord& record) {
         record.wasHostBusy && record.ending != MeasurementRecord::Ending::Busy
             ? MeasurementText::tr("Other programs were busy, which can add to the error.")
             : QString(),
-        answer.cause.chopped(answer.details.size()), omissionsText(record)};
+        answer.cause, omissionsText(record)};
     answer.details = details.join(u' ').simplified();
-    answer.cause = (summary << answer.details).join(u' ').simplified();
+    answer.cause = summary.join(u' ').simplified();
     return answer;
 }
 

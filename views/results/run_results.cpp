@@ -247,6 +247,8 @@ std::optional<AnswerModel::Question> RunResults::question() const {
         own.illustration = &store.scenario();
     }
     own.isOpened = m_session.showsOpenedRun();
+    own.isWholeRun
+        = store.phases().size() == 1 && store.end() && store.end()->outcome == Outcome::Finished;
     if (const std::optional<StoredBaseline>& stored = m_session.storedComparison().baseline;
         stored && own.isOpened)
         own.storedBaseline = &*stored;

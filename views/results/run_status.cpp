@@ -66,6 +66,7 @@ RunStatus runStatus(const RunResults& results) {
     }
     if (const QString warning = session.warning(); !warning.isEmpty()) {
         answer.cause = warning;
+        answer.note.clear();
         answer.price = {};
         answer.hint = {};
         status.isResult = false;

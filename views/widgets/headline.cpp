@@ -58,11 +58,6 @@ std::vector<HeadlineName> namesInHeadline(const SetupAnswer& answer) {
     return names;
 }
 
-QString briefExplanation(const SetupAnswer& answer) {
-    const qsizetype details = answer.cause.endsWith(answer.details) ? answer.details.size() : 0;
-    return (answer.cause.chopped(details) + u' ' + answer.hint.condition).simplified();
-}
-
 class Headline::LinkButton : public QAbstractButton {
 public:
     explicit LinkButton(Headline* headline)
@@ -101,9 +96,9 @@ Headline::Headline(QWidget* parent)
     , m_rateButton(new LinkButton(this))
     , m_offerButton(new LinkButton(this))
     , m_baselines(new BaselineButton(this)) {
-    setTabOrder(m_baselines, m_price);
+    setTabOrder(m_baselines, m_offerButton);
+    setTabOrder(m_offerButton, m_price);
     setTabOrder(m_price, m_rateButton);
-    setTabOrder(m_rateButton, m_offerButton);
     for (const auto& [button, held] :
         {std::pair(m_rateButton, &m_rateOffer), std::pair(m_offerButton, &m_offer)})
         connect(button, &QAbstractButton::clicked, this, [this, button = button, held = held] {
@@ -125,10 +120,10 @@ Headline::Headline(QWidget* parent)
 
 void Headline::continueTabOrder(QWidget* next) {
     setTabOrder(this, m_baselines);
-    setTabOrder(m_baselines, m_price);
+    setTabOrder(m_baselines, m_offerButton);
+    setTabOrder(m_offerButton, m_price);
     setTabOrder(m_price, m_rateButton);
-    setTabOrder(m_rateButton, m_offerButton);
-    setTabOrder(m_offerButton, next);
+    setTabOrder(m_rateButton, next);
 }
 
 void Headline::setLive(bool live) {
@@ -166,7 +161,7 @@ void Headline::setAnswer(const SetupAnswer& answer, bool offersBaselines, bool i
     const QString text = (result + (needsStop ? ". " : " ")
         + (price.isEmpty() ? price : price + u' ') + answer.explanation())
                              .trimmed();
-    QString lead = result.isEmpty() ? answer.cause : result;
+    QString lead = result.isEmpty() ? answer.explanation() : result;
     m_listLength = m_tagLength = 0;
     if (offersBaselines && !result.isEmpty() && (answer.own.hasResult || !answer.own.fits)) {
         const QString label
@@ -184,9 +179,8 @@ void Headline::setAnswer(const SetupAnswer& answer, bool offersBaselines, bool i
         m_names.back().length = std::max(m_listLength, m_names.back().length);
     m_baselines->setVisible(m_listLength > 0);
     lead = withoutBreaksBeforeUnits(lead);
-    const QString omitted = isBrief && !result.isEmpty() && answer.cause.endsWith(answer.details)
-        ? answer.details
-        : QString();
+    const QString rest = (answer.details + u' ' + answer.hint.condition).simplified();
+    const QString omitted = isBrief && !result.isEmpty() ? rest : QString();
     m_rateOffer = answer.price.rateOffer;
     m_offer = m_rateOffer ? std::nullopt : answer.hint.offer; // one link at a time
     const QString rateLink = m_rateOffer ? m_rateOffer->text : QString();
@@ -199,12 +193,13 @@ void Headline::setAnswer(const SetupAnswer& answer, bool offersBaselines, bool i
 
     m_text = text;
     m_lead = lead;
-    m_wholeBelow = result.isEmpty()
-        ? QString()
-        : withoutBreaksBeforeUnits(isBrief
-                  ? briefExplanation(answer)
-                  : (answer.cause + u' ' + answer.hint.condition).simplified());
+    const auto below = [&result](const QString& sentences) {
+        return result.isEmpty() ? QString() : withoutBreaksBeforeUnits(sentences.simplified());
+    };
+    m_wholeBelow = below(answer.cause);
+    m_wholeNote = below(isBrief ? answer.note : answer.note + u' ' + rest);
     m_offerButton->setLink(m_offer ? m_offer->text : QString(), true);
+    m_offerButton->setToolTip(answer.hint.condition);
     m_price->setLink(price, answer.price.isOffer);
     m_rateButton->setLink(rateLink, true);
     m_price->setToolTip(answer.price.explanation);
@@ -276,9 +271,36 @@ QRect Headline::layOutCause(QTextLayout& layout, int width) const {
     return offer;
 }
 
+int Headline::priceWidth(int width) const {
+    const QFontMetrics metrics(scaledFont(sentenceSize));
+    return m_price->text().isEmpty()
+        ? 0
+        : std::min(width - rateButtonWidth(),
+              metrics.horizontalAdvance(m_price->text()) + metrics.height() / 2);
+}
+
+int Headline::layOutNote(QTextLayout& layout, int width) const {
+    int indent = priceWidth(width) + rateButtonWidth(), top = 0;
+    if (!m_note.isEmpty() && 3 * indent > 2 * width) {
+        indent = 0;
+        top = priceHeight(width);
+    }
+    layout.setText(m_note);
+    layout.setFont(sentenceFont());
+    layout.beginLayout();
+    for (QTextLine line = layout.createLine(); line.isValid() && !m_note.isEmpty();
+        line = layout.createLine()) {
+        line.setLineWidth(width - indent);
+        line.setPosition(QPoint(std::exchange(indent, 0), top));
+        top += sentenceLine();
+    }
+    layout.endLayout();
+    return std::max(top, priceHeight(width));
+}
+
 int Headline::belowHeight(int width) const {
-    QTextLayout cause;
-    return priceHeight(width) + layOutCause(cause, width).bottom() + 1;
+    QTextLayout cause, note;
+    return layOutCause(cause, width).bottom() + 1 + layOutNote(note, width);
 }
 
 double Headline::layOutLead(QTextLayout& layout, const QFont& font, int width) const {
@@ -344,10 +366,14 @@ void Headline::setNameColours(std::function<QColor(const SetupColour&)> colourOf
 
 void Headline::placeButtons() {
     m_below = m_wholeBelow;
-    for (qsizetype end = m_below.size();
-        m_isFixed && end > 0 && belowHeight(width()) > 2 * sentenceLine() + 1;) {
-        end = m_wholeBelow.lastIndexOf(u' ', end - 1);
-        m_below = end > 0 ? m_wholeBelow.left(end) + QStringLiteral(" …") : QString();
+    m_note = m_wholeNote;
+    for (QString* text : {&m_note, &m_below}) {
+        const QString whole = *text;
+        for (qsizetype end = whole.size();
+            m_isFixed && end > 0 && belowHeight(width()) > 2 * sentenceLine() + 1;) {
+            end = whole.lastIndexOf(u' ', end - 1);
+            *text = end > 0 ? whole.left(end) + QStringLiteral(" …") : QString();
+        }
     }
     if (m_listLength > 0) {
         QTextLayout layout;
@@ -361,14 +387,11 @@ void Headline::placeButtons() {
             & QRect(0, 0, width(), belowTop()));
     }
     QTextLayout cause;
-    m_offerButton->setGeometry(
-        layOutCause(cause, width()).translated(0, belowTop() + priceHeight(width())));
-    const QFontMetrics metrics(scaledFont(sentenceSize));
-    m_price->setGeometry(0, belowTop(),
-        std::min(width() - rateButtonWidth(),
-            metrics.horizontalAdvance(m_price->text()) + metrics.height() / 2),
-        priceHeight(width()));
-    m_rateButton->setGeometry(m_price->width(), belowTop(), rateButtonWidth(), m_price->height());
+    const QRect offer = layOutCause(cause, width());
+    const int top = belowTop() + offer.bottom() + 1;
+    m_offerButton->setGeometry(offer.translated(0, belowTop()));
+    m_price->setGeometry(0, top, priceWidth(width()), priceHeight(width()));
+    m_rateButton->setGeometry(m_price->width(), top, rateButtonWidth(), m_price->height());
 }
 
 int Headline::usualHeight() const {
@@ -385,7 +408,8 @@ int Headline::leadHeight(const QFont& font, int width) const {
 }
 
 QFont Headline::fontAt(int width) const {
-    if (!m_wholeBelow.isEmpty() && !m_isFixed && !m_large) // an answer wraps instead
+    if (!(m_wholeBelow + m_wholeNote).isEmpty() && !m_isFixed
+        && !m_large) // an answer wraps instead
         return largestFont();
     const auto& sizes = m_large ? largeHeadlineSizes : headlineSizes;
     const int below = belowHeight(width);
@@ -438,11 +462,14 @@ void Headline::resizeEvent(QResizeEvent*) {
 void Headline::paintEvent(QPaintEvent*) {
     QPainter painter(this);
     painter.setPen(m_colour.isValid() ? m_colour : palette().color(QPalette::WindowText));
-    QTextLayout lead, cause;
+    QTextLayout lead, cause, note;
     const QPointF corner = placeLead(lead);
     lead.draw(&painter, corner);
-    layOutCause(cause, width());
-    cause.draw(&painter, QPoint(0, belowTop() + priceHeight(width())));
+    const int causeHeight = layOutCause(cause, width()).bottom() + 1;
+    cause.draw(&painter, QPoint(0, belowTop()));
+    layOutNote(note, width());
+    painter.setOpacity(0.75);
+    note.draw(&painter, QPoint(0, belowTop() + causeHeight));
 }
 
 } // namespace ringside

@@ -21,8 +21,6 @@ struct HeadlineName {
     SetupColour colour;
 };
 std::vector<HeadlineName> namesInHeadline(const SetupAnswer&);
-/// The cause without its details, and then when the technique wins.
-QString briefExplanation(const SetupAnswer&);
 QString withoutBreaksBeforeUnits(QString text);
 
 /// A result in large type with a sentence below it, or else only a sentence, in the largest font at
@@ -36,11 +34,11 @@ public:
     /// The result and the sentence.
     QString text() const { return m_text; }
     void setText(const QString& text) { setAnswer({.cause = text}); }
-    /// The price stands between the headline and the cause, and can be clicked. With
-    /// `offersBaselines`, so can the baseline's name. A brief answer leaves out the details of its
-    /// cause.
+    /// Below the cause stand the price, which can be clicked, and the note. With
+    /// `offersBaselines`, the baseline's name can be clicked too. A brief answer leaves out the
+    /// details, and when the technique wins.
     void setAnswer(const SetupAnswer& answer, bool offersBaselines = false, bool isBrief = false);
-    /// The later sentences of a brief answer's cause, which are spoken but not shown.
+    /// What a brief answer leaves out, which is spoken but not shown.
     QString omitted() const { return m_omitted; }
     BaselineButton* baselines() const { return m_baselines; }
     /// Tab leads over its buttons to `next`.
@@ -86,6 +84,9 @@ private:
     int belowHeight(int width) const;
     /// Returns the place of the offer, which follows the last line and is as high as a line.
     QRect layOutCause(QTextLayout&, int width) const;
+    /// Returns its height together with the price, which it follows.
+    int layOutNote(QTextLayout&, int width) const;
+    int priceWidth(int width) const;
     void placeButtons();
     /// Returns its height.
     double layOutLead(QTextLayout&, const QFont&, int width) const;
@@ -107,7 +108,7 @@ private:
     BaselineButton* m_baselines;
     QString m_text, m_omitted;
     /// With no line break between a number and its unit. Without a result, the sentence leads.
-    QString m_lead, m_wholeBelow, m_below;
+    QString m_lead, m_wholeBelow, m_below, m_wholeNote, m_note;
     int m_listStart = 0, m_listLength = 0; ///< of the baseline's list in the lead
     int m_tagLength = 0; ///< all of it, if it is in small type
     bool m_large = false, m_reserves = false, m_isFixed = false;

@@ -216,6 +216,7 @@ void RunPage::showPair() {
         context
             = {scenario, answer.baseline ? std::optional(answer.baseline->scenario) : std::nullopt};
     context.baselineStep = m_workers->baselineStep();
+    context.reason = answer.mainReason();
     m_animation->setContext(context);
     if (const double share = pictureShare(scenario, context);
         std::exchange(m_pictureShare, share) != share)

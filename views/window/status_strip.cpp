@@ -127,7 +127,9 @@ void StatusStrip::showCalculation(bool isRunShown) {
         m_calculated.reset();
         return m_calculation->setCalculation({}, m_why->isChecked() ? omitted : QString());
     }
-    const QString remarks = omitted + u' ' + m_results.answer().price.explanation;
+    const SetupAnswer& answer = m_results.answer();
+    const QString remarks
+        = QStringList{answer.calculation, omitted, answer.price.explanation}.join(u' ');
     if (std::exchange(m_remarks, remarks) == remarks && input == m_calculated)
         return;
     const auto [estimate, pending] = BackgroundEstimates::instance().estimate(*input);

@@ -88,4 +88,14 @@ bool storesGradientShard(const Scenario& scenario) {
     return scenario.architecture.zeroStage < 3 || scenario.training.optimizer != Optimizer::Sgd;
 }
 
+MemoryFootprint peakWorkerMemory(const Scenario& scenario) {
+    if (scenario.model.transformer)
+        return peakMemory(TransformerCosts(scenario)).low;
+    constexpr Rank maxInspected = 64; // further workers repeat these
+    MemoryFootprint peak;
+    for (Rank rank = 0; rank < std::min(scenario.cluster.workers, maxInspected); ++rank)
+        peak = std::ranges::max(peak, memoryFootprint(scenario, rank), {}, &MemoryFootprint::total);
+    return peak;
+}
+
 } // namespace ringside

@@ -19,6 +19,8 @@ struct MemoryFootprint {
 /// The scenario must be valid. Gradient accumulation undoes the sharding of gradients: ZeRO needs
 /// them whole until the last batch of a step.
 MemoryFootprint memoryFootprint(const Scenario&, Rank);
+/// The memory of the fullest worker. For a transformer, this is the lower end of the estimate.
+MemoryFootprint peakWorkerMemory(const Scenario&);
 
 /// Bytes of optimizer state per byte of weights. The state has 32 bits per value at any
 /// cluster.gradient_bits.

@@ -45,8 +45,8 @@ constexpr const char *noAnswer = "NO ANSWER", *impossibleFactor = "FACTOR WITHOU
 
 QString lineOf(const SetupAnswer& answer) {
     const QString tag = answer.baseline ? answer.baselineTag() : QString();
-    return answer.headline() + (tag.isEmpty() ? tag : " [" + tag + ']') + " | "
-        + answer.explanation();
+    return answer.headline() + (tag.isEmpty() ? tag : " [" + tag + ']') + " | " + answer.cause
+        + " | " + answer.explanation().mid(answer.cause.size()).trimmed();
 }
 
 std::optional<SetupAnswer> shownAnswer(const ComparedSetup& setup) {
@@ -247,20 +247,20 @@ QStringList storedLines(const char* name) {
                                           : QStringList();
 }
 
-/// A pattern for each phrase of difference.cpp.
+/// A pattern for each phrase of the cause.
 QList<QRegularExpression> causePhrases() {
-    QFile source(sourcePath("engine/answer/difference.cpp"));
+    QFile source(sourcePath("engine/answer/cause_text.cpp"));
     const QString code = source.open(QIODevice::ReadOnly) ? source.readAll() : QByteArray();
     QList<QRegularExpression> phrases;
     for (const auto& call :
-        QRegularExpression("\\btr\\(\\s*\"((?:[^\"]|\"\\s+\")*)\"\\)").globalMatch(code)) {
+        QRegularExpression("(?<!::)\\btr\\(\\s*\"((?:[^\"]|\"\\s+\")*)\"\\)").globalMatch(code)) {
         QStringList parts = call.captured(1)
                                 .remove(QRegularExpression("\"\\s+\""))
                                 .split(QRegularExpression("%\\d"));
         for (QString& part : parts)
             part = QRegularExpression::escape(part);
         phrases << QRegularExpression(
-            parts.join("[^|]+") + "[^|]*$", QRegularExpression::CaseInsensitiveOption);
+            parts.join("[^|]+"), QRegularExpression::CaseInsensitiveOption);
     }
     return phrases;
 }
@@ -377,6 +377,16 @@ private slots:
             if (lines.filter(phrase).isEmpty())
                 unused << phrase.pattern().remove('\\');
         QVERIFY2(unused.isEmpty(), qPrintable(unused.join('\n')));
+    }
+
+    void everyCauseIsOneShortSentence() {
+        for (const QString& line : storedLines("answers.txt") + storedLines("real_answers.txt"))
+            if (const QStringList cells = line.split(" |"); cells.size() > 2) {
+                const QString cause = cells[2].trimmed();
+                QVERIFY2(cause.endsWith(u'.') && !cause.contains(". ")
+                        && cause.split(u' ').size() <= maxCauseWords,
+                    qPrintable(line));
+            }
     }
 
     void choosingTheBaselineGivesItsStatedTime() {

@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/answer/price.h"
-#include "engine/answer/step_profile.h"
 #include "engine/answer/win_hint.h"
 #include "engine/scenario/architectures.h"
 #include "engine/scenario/presets/cluster_links.h"
@@ -117,29 +116,6 @@ private slots:
         QCOMPARE(walk(models.choose(static_cast<int>(models.mlpCount()))), 8);
     }
 
-    /// Thakur, Rabenseifner and Gropp (2005): 2 (w - 1), log2 w and 2 log2 w.
-    void hopsAreThePublishedOnes() {
-        using enum ArchitectureKind;
-        for (const auto& [kind, hops] :
-            {std::pair{Ring, 14.0}, {RecursiveDoubling, 3.0}, {HalvingDoubling, 6.0}})
-            QCOMPARE(
-                StepProfile(
-                    modelInput(first().withWorkers(8).withArchitecture(kind).adapted().scenario, 0),
-                    directAnswerEstimator())
-                    .hops,
-                hops);
-    }
-
-    /// A ring of w workers takes 2 (w - 1) latencies, and sends 2 (w - 1) / w gradients.
-    void communicationSplitsAsTheClosedForm() {
-        const Scenario ring = first().withWorkers(8).adapted().scenario;
-        const StepProfile profile(modelInput(ring, 0), directAnswerEstimator());
-        const double transfer = 1.75 * 8 * gradientBytes(ring) / ring.cluster.bandwidthBitsPerS;
-        QVERIFY(
-            std::abs(profile.part(StepPart::Latency) / (14 * ring.cluster.latencyS) - 1) < 1e-3);
-        QVERIFY(std::abs(profile.part(StepPart::Transfer) / transfer - 1) < 1e-3);
-    }
-
     void aPipelineThatLosesThroughLatencySaysSo() {
         const ScenarioRequest eight = first().withWorkers(8);
         const auto factsAt = [&eight](double latency) {
@@ -151,7 +127,7 @@ private slots:
         };
         const AnswerFacts slow = factsAt(5e-3), fast = factsAt(1e-6);
         QVERIFY(slow.own.value > slow.other.value && fast.own.value < fast.other.value);
-        QVERIFY2(slow.difference.text.startsWith("Latency adds"), qPrintable(slow.difference.text));
+        QCOMPARE(makeAnswer(slow).mainReason().part, StepPart::Latency);
     }
 
     void recomputationSaysWhenItWins() {
@@ -178,20 +154,21 @@ private slots:
             "With a staleness bound, it wins when different workers are slow in different steps.");
     }
 
-    void overlapOnSeveralServersUsesBothDirections() {
+    void overlapOnSeveralServersIsTheCause() {
         const ScenarioRequest overlapped(vggOnFourServers("within_step"));
         const ComparedSetup setup(
             overlapped, {.chosen = ScenarioRequest(vggOnFourServers("none"))});
-        const QString text = simulatedFacts(setup, false).difference.text;
-        QVERIFY2(text.contains("and the returning weights"), qPrintable(text));
+        QCOMPARE(
+            makeAnswer(simulatedFacts(setup, false)).mainReason().mechanism, Mechanism::Overlap);
     }
 
     void aSmallerBatchCostsCommunication() {
         const Scenario usual = first().scenario();
         const ComparedSetup setup = afterChoice(
             ComparedSetup(first()), first().withEdit(usual, withBatchPerWorker(usual, 5)));
-        QCOMPARE(simulatedFacts(setup, false).difference.text,
-            "250 steps per epoch instead of 50, with 6.96 ms of communication per step.");
+        QCOMPARE(makeAnswer(simulatedFacts(setup, false)).cause,
+            "An epoch has 250 steps instead of 50 for the same computation, and each adds 6.96 ms "
+            "of communication.");
     }
 
     void theCauseNamesWhatDiffers() {
@@ -200,10 +177,12 @@ private slots:
             return makeAnswer(simulatedFacts(choosing(start, kind), false)).cause;
         };
         QCOMPARE(causeOf(first().withWorkers(8), HalvingDoubling),
-            "6 hops instead of 14, so latency adds 600 µs per step instead of 1.4 ms.");
-        QCOMPARE(causeOf(withStraggler(), EagerSolo), "Nobody waits for W3.");
+            "A step has 6 hops instead of 14, saving 20 ms per epoch.");
+        QCOMPARE(
+            causeOf(withStraggler(), EagerSolo), "Nobody waits for W3, saving 1.42 s per epoch.");
         QVERIFY(causeOf(first().withWorkers(8), Ps)
-                .startsWith("The server's link carries 8 gradients per step"));
+                .startsWith("All gradients cross the server's link: 424 kB per step instead of a "
+                            "worker's 92.8 kB"));
     }
 };
 

@@ -1,7 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/answer/simulated_result.h"
 #include "engine/catalog/catalog.h"
+#include "engine/scenario/adaptation/model_adaptation.h"
+#include "engine/scenario/presets/workload_presets.h"
 #include "engine/scenario/schema/scenario_json.h"
 #include "engine/setup/choices.h"
+#include "engine/setup/model_list.h"
+#include "engine/setup/setup_lists.h"
 #include "tests/support/layout_passes.h"
 #include "views/scenario/architecture_box.h"
 #include "views/session/measurements.h"
@@ -65,6 +70,33 @@ bool shows(QWidget& panel, const QString& words) {
     return false;
 }
 
+QStringList textsOfBar(const ScenarioRequest& request) {
+    SetupBar bar;
+    bar.setScenario(request.adapted().scenario, request);
+    QStringList texts;
+    for (const QComboBox* list : bar.findChildren<QComboBox*>())
+        texts << list->currentText();
+    for (const QLabel* label : bar.findChildren<QLabel*>())
+        texts << label->toolTip();
+    return texts;
+}
+
+ScenarioRequest withEntry(const ScenarioRequest& request, const QString& text) {
+    const ModelList models(request);
+    for (int index = 0; std::cmp_less(index, models.choices().size()); ++index)
+        if (models.choices()[std::size_t(index)].text == text)
+            return models.choose(index);
+    const Scenario shown = request.adapted().scenario;
+    for (const Choice& choice : listChoices(SetupList::Network, request, shown))
+        if (choice.text.startsWith(text))
+            return withListChoice(SetupList::Network, request, shown, choice);
+    throw Error("no entry " + text.toStdString());
+}
+
+double stepSecondsOf(const ScenarioRequest& request) {
+    return directAnswerEstimator()(modelInput(request.adapted().scenario, 0)).stepSeconds;
+}
+
 } // namespace
 
 class TestSetup : public QObject {
@@ -72,6 +104,53 @@ class TestSetup : public QObject {
     Measurements m_none;
 
 private slots:
+    void anEntryGivesWhatItSays() {
+        const ScenarioRequest first(firstRun()), deep = withEntry(first, "MLP, 8 layers");
+        const Scenario narrow = deep.adapted().scenario;
+        std::vector<int> layers = narrow.model.layers;
+        std::fill(layers.begin() + 1, layers.end() - 1, 256);
+        const ScenarioRequest wide = deep.withEdit(narrow, withScaledModel(narrow, layers));
+        QVERIFY(!textsOfBar(wide).contains("MLP, 8 layers"));
+        QCOMPARE(stepSecondsOf(withEntry(wide, "MLP, 8 layers")), stepSecondsOf(deep));
+        QCOMPARE(stepSecondsOf(withEntry(withEntry(first, "100 Mbit/s, 5 ms"), "2 racks")),
+            stepSecondsOf(withEntry(first, "2 racks")));
+    }
+
+    void theBarNamesEverySettingThatChangesTheTime() {
+        const ScenarioRequest first(firstRun()), deep = withEntry(first, "MLP, 8 layers");
+        using enum ArchitectureKind;
+        int changes = 0;
+        QStringList hidden;
+        for (const ScenarioRequest& start :
+            {first.withArchitecture(Ps), first.withArchitecture(Tree),
+                first.withArchitecture(Hierarchical), deep.withArchitecture(Sharded),
+                deep.withArchitecture(Pipeline), first.withArchitecture(EagerMajority),
+                withEntry(first, "ResNet-50").withWorkers(16),
+                withEntry(first, "GPT-2 124M").withWorkers(16)})
+            for (const char* setting : {"latency=5ms", "bandwidth=20Gbit/s", "jitter_s=0.001",
+                     "cluster.between_racks.latency_s=5ms", "cluster.between_racks.shared=false",
+                     "bucket_bytes=1000000", "piece_bytes=1000", "segment_bytes=100000",
+                     "gradient_bits=16", "sharing=fifo", "update_s=0.01", "zero_stage=2",
+                     "recompute=full", "accumulation_steps=2", "overlap=none", "sequence=512",
+                     "activation_window_s=0.01", "gpus_per_node=4", "units=2"}) {
+                const Scenario shown = start.adapted().scenario;
+                try {
+                    const ScenarioRequest edited
+                        = start.withEdit(shown, withSetting(shown, setting));
+                    if (!edited.adapted().errors.empty()
+                        || std::abs(stepSecondsOf(edited) / stepSecondsOf(start) - 1) < 1e-4)
+                        continue;
+                    ++changes;
+                    if (textsOfBar(edited) == textsOfBar(start))
+                        hidden << textsOfBar(start).join(", ") + ": " + setting;
+                } catch (const Error&) {
+                    continue; // it does not apply to this start
+                }
+            }
+        QVERIFY(changes > 40);
+        QVERIFY2(hidden.isEmpty(), qPrintable(hidden.join('\n')));
+    }
+
     void typingFindsTheNamesThatCoursesUse() {
         using enum ArchitectureKind;
         for (const auto& [typed, kind] :

@@ -64,10 +64,9 @@ class StepBarsTest : public QObject {
     }
 
     static void verifyTextsAreApart(const StepBars& bars, const QSizeF& size, double pixels) {
-        const StepBarsScene picture
-            = stepBarsScene(bars, {0.5, {0.5, 0.5, 0.5, 0.1}}, {QPointF(), size}, pixels);
+        const StepBarsScene picture = stepBarsScene(bars, {0.5}, {QPointF(), size}, pixels);
         std::vector<QRectF> texts;
-        int coloured = 0, waits = 0;
+        int coloured = 0;
         for (const SceneShape& shape : picture.scene.shapes) {
             QVERIFY(QRectF(QPointF(), size).adjusted(-1, -1, 1, 1).contains(shape.rect.center()));
             if (shape.text.isEmpty())
@@ -77,10 +76,8 @@ class StepBarsTest : public QObject {
                     !other.adjusted(1, 1, -1, -1).intersects(shape.rect), qPrintable(shape.text));
             texts.push_back(shape.rect);
             coloured += shape.style.ink == Ink::Baseline || shape.style.ink == Ink::Setup;
-            waits += shape.text.contains("0.50") && shape.text.endsWith("0.10");
         }
         QCOMPARE(coloured, 4);
-        QCOMPARE(waits, 1);
     }
 
 private slots:
@@ -121,12 +118,12 @@ private slots:
             QTest::addRow("%d %s", int(kind), text) << int(kind) << setting << text;
         };
         add(Ring, "seed=1", "On the busiest link, per step: 92.8 kB instead of 424 kB");
-        add(Ps, "latency=20ms", "Hops per step, of 20 ms each: 2 instead of 14 hops");
-        add(HalvingDoubling, "latency=5ms", "Hops per step, of 5 ms each: 6 instead of 14 hops");
+        add(Ps, "latency=20ms", "Hops per step, of 20 ms each: 2 instead of 14");
+        add(HalvingDoubling, "latency=5ms", "Hops per step, of 5 ms each: 6 instead of 14");
         add(P2p, "seed=1", "Sent by a worker, per step: 371 kB instead of 92.8 kB");
-        add(LocalSgd, "seed=1", "Allreduces in 4 steps: 1 instead of 4");
+        add(LocalSgd, "seed=1", "Exchanges in 4 steps: 1 instead of 4");
         add(EagerSolo, straggler, "Workers that a step waits for: the first instead of all 8");
-        add(PsAsync, "seed=1", "Gradients that a worker waits for: only its own instead of all 8");
+        add(PsAsync, "seed=1", "Other workers that a step waits for: 0 instead of 7");
         add(Pipeline, "bandwidth=10Mbit/s", "Sent by a worker, per step: ");
         add(Sharded, "seed=1", "Memory per worker: ");
         add(Tensor, "workers=4", "Memory per worker: ");
@@ -195,11 +192,12 @@ private slots:
         QVERIFY(!queue.contains("1"));
     }
 
-    void theWaitsStandBesideThoseOfTheBaseline() {
+    /// Blind readers took small numbers that favour the baseline for its advantage.
+    void theBarsStateNoBytesHopsOrWaits() {
         const StepBars bars = barsOf(choosing(start({"latency=5ms"}), ArchitectureKind::Tree));
-        const StepBarsMoment moment{.waits = {3, 2.5}, .baselineWaits = {7, 7}};
-        QCOMPARE(stepBarsScene(bars, moment, {0, 0, 480, 200}, 14).scene.shapes.back().text,
-            "Each worker waited 2.50 to 3.00 s (baseline: 7.00 s)");
+        for (const SceneShape& shape : stepBarsScene(bars, {}, {0, 0, 480, 200}, 14).scene.shapes)
+            for (const char* word : {"kB", "hop", "aited"})
+                QVERIFY2(!shape.text.contains(word), qPrintable(shape.text));
     }
 
     /// The first layer's weights are 12,544 of the 13,258 parameters.
@@ -210,7 +208,7 @@ private slots:
         const ComparedSetup setup = choosing(ScenarioRequest(uneven), ArchitectureKind::Ps);
         const SetupAnswer answer = makeAnswer(simulatedFacts(setup, true));
         QCOMPARE(answer.deciding.own, "401 kB");
-        QVERIFY(stepBarsDescription(barsOf(setup, answer)).contains("401 kB queue"));
+        QVERIFY(barsOf(setup, answer)[1].hasQueue);
     }
 
     void hopsOfUnequalLatencyAreNotCounted() {
@@ -219,16 +217,15 @@ private slots:
                 "cluster.between_racks.bandwidth_bits_per_s=99e6"});
         const SetupAnswer answer
             = makeAnswer(simulatedFacts(choosing(racks, ArchitectureKind::Hierarchical), true));
-        QCOMPARE(answer.deciding.quantity, "Latency per step");
+        QCOMPARE(answer.deciding.quantity, "Spent on latency, per step");
         QVERIFY2(!answer.cause.contains("hops"), qPrintable(answer.cause));
     }
 
-    void theBarsAndTheComparisonAgreeOnTheSlowLink() {
+    /// Of two racks, a ring's sends 2 (w - 1) / w gradients, and a hierarchical one's only one.
+    void theSlowLinkIsTheBusiest() {
         const ComparedSetup setup = choosing(start({}), ArchitectureKind::Hierarchical);
-        const SetupAnswer answer = makeAnswer(simulatedFacts(setup, true));
-        const QString bars = stepBarsDescription(barsOf(setup, answer));
-        for (const QString& bytes : {answer.deciding.baseline, answer.deciding.own})
-            QVERIFY2(bars.contains(u'(' + bytes + " leave a rack"), qPrintable(bytes + bars));
+        QCOMPARE(makeAnswer(simulatedFacts(setup, true)).deciding.text(),
+            "On the busiest link, per step: 53 kB instead of 79.5 kB");
     }
 
     /// Narayanan et al. (2021): for the same micro-batches, v virtual stages divide the bubble by
@@ -242,8 +239,11 @@ private slots:
                 = afterChoice(ComparedSetup(request), request.withEdit(plain.scenario, edited));
             QCOMPARE(setup.scenario.architecture.microbatches, 20);
             QCOMPARE(setup.baseline.value_or(Baseline()).scenario.architecture.microbatches, 20);
-            QVERIFY(makeAnswer(simulatedFacts(setup, true))
-                    .cause.contains("4.32 ms per step instead of 8.64 ms"));
+            const AnswerFacts facts = simulatedFacts(setup, true);
+            const auto bubble = [](const std::optional<StepBreakdown>& step) {
+                return step.value_or(StepBreakdown()).parts[StepPart::Bubble];
+            };
+            QVERIFY(std::abs(bubble(facts.otherStep) / bubble(facts.ownStep) - 2) < 0.01);
         }
     }
 
@@ -251,7 +251,6 @@ private slots:
     void aRingOverRacksKeepsItsHops() {
         const StepBars bars
             = barsOf(choosing(start({"workers=8"}), ArchitectureKind::Hierarchical));
-        QCOMPARE(bars[0].hops, 14);
         QCOMPARE(bars[0].pattern.hopStarts.size(), 14U);
     }
 
@@ -266,8 +265,6 @@ private slots:
         QVERIFY(!odd[0].pattern.hasEvents && odd[1].pattern.hopStarts.empty());
         const StepBars local = barsOf(choosing(four, ArchitectureKind::LocalSgd));
         QCOMPARE(local[0].steps, 4.0);
-        QCOMPARE(local[0].hops, 24);
-        QCOMPARE(local[1].hops, 6);
         QCOMPARE(local[0].pattern.hopStarts.size(), 4 * local[1].pattern.hopStarts.size());
     }
 

@@ -195,11 +195,14 @@ private slots:
 
     void laterSentencesAreInWhy() {
         Headline headline;
-        const QString cause = "It costs 1.5 s. Its link is busy. Some are stale.";
-        headline.setAnswer(
-            {.lead = "2 s per epoch", .cause = cause, .details = "Some are stale."}, false, true);
+        headline.setAnswer({.lead = "2 s per epoch",
+                               .cause = "It costs 1.5 s.",
+                               .note = "Its link is busy.",
+                               .details = "Some are stale."},
+            false, true);
         QCOMPARE(headline.omitted(), "Some are stale.");
-        QVERIFY(headline.text().endsWith(cause) && !paintedText(&headline).contains("stale"));
+        QVERIFY(headline.text().endsWith("It costs 1.5 s. Its link is busy. Some are stale.")
+            && !paintedText(&headline).contains("stale"));
     }
 
     void theSettingsCoverNoResult() {

@@ -40,11 +40,11 @@ LessonPair pairOfRuns(const Scenario& own, const RunFacts& ownFacts, const Scena
     if (answer.baseline && !answer.factor) // the Run tab names it in its list
         answer.lead += QStringLiteral(" (%1)").arg(answer.baselineTag());
     if (answer.baseline && hasAccuracy(ownFacts) && hasAccuracy(baselineFacts))
-        answer.cause = (answer.cause + u' '
+        answer.note = (answer.note + u' '
             + QCoreApplication::translate("Lesson", "Final accuracy with one seed: %1 against %2.")
                 .arg(shareText(ownFacts.fact("accuracy").value),
                     shareText(baselineFacts.fact("accuracy").value)))
-                           .trimmed();
+                          .trimmed();
     return {setup, answer};
 }
 
@@ -113,9 +113,9 @@ LessonPair triedPair(const LessonPair& start, const std::vector<std::string>& co
     LessonPair pair
         = pairOfRuns(tried, facts, baseline, simulated.of(baseline, hasAccuracy(facts)));
     if (isRunTab && pair.answer.baseline)
-        pair.answer.cause
+        pair.answer.note
             = (QCoreApplication::translate("Lesson", "Both have the Run tab's settings.") + u' '
-                + pair.answer.cause)
+                + pair.answer.note)
                   .trimmed();
     return pair;
 }

@@ -28,7 +28,7 @@ nlohmann::json PlayedRuns::pairJson(const std::optional<LessonPair>& pair) const
     if (!pair)
         return nullptr;
     return {{"headline", unbroken(pair->answer.headline()).toStdString()},
-        {"note", unbroken(pair->answer.cause).toStdString()},
+        {"note", unbroken(pair->answer.explanation()).toStdString()},
         {"link", m_link ? m_link(pair->setup) : nlohmann::json()}};
 }
 

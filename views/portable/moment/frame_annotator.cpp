@@ -66,6 +66,16 @@ StageFrame outOfMemoryFrame(const StageFrame& simulated) {
 
 } // namespace
 
+void showReason(StageFrame& frame, const Reason& reason) {
+    if (frame.serverHop == 0 || reason.part != StepPart::Latency)
+        return;
+    const bool isPush = frame.serverHop == 1;
+    frame.centre = {StageText::tr("hop %1 of %2").arg(frame.serverHop).arg(2),
+        isPush ? StageText::tr("push") : StageText::tr("pull")};
+    if (isPush)
+        frame.sentence = StageText::tr("one hop to the server, and one hop back");
+}
+
 FrameAnnotator::FrameAnnotator(const Scenario& scenario, const SceneContext& context)
     : m_workers(scenario.cluster.workers)
     , m_buffers(scenario)
@@ -130,6 +140,7 @@ void FrameAnnotator::setChanges(std::vector<ChangeEvent> changes) {
 StageFrame FrameAnnotator::annotated(StageFrame frame, const RoundSlice& slice) const {
     if (m_isOutOfMemory)
         return outOfMemoryFrame(frame);
+    showReason(frame, m_context.reason);
     // A fatal fault follows the last complete round, so that round's final frame shows it.
     markFaults(frame, m_ended && frame.at >= m_lastRoundEnd ? Time::max() : frame.at);
     for (NodeFrame& node : frame.nodes)

@@ -9,6 +9,9 @@
 
 namespace ringside {
 
+/// Counts the hops to a server and back, if they are the reason for the result.
+void showReason(StageFrame& frame, const Reason& reason);
+
 /// Adds the labels that depend on the whole run to a frame: faults, stragglers, reasons for being
 /// late, eager-SGD contributions, staleness and compression residuals. The GUI, videos and web
 /// pages all label their frames with it.

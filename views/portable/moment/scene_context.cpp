@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/portable/moment/scene_context.h"
 
+#include "engine/reasons/reasons.h"
 #include "engine/scenario/architectures.h"
 #include "engine/scenario/transformer/transformer_memory.h"
 #include "engine/scenario/validation/split_validation.h"
@@ -41,12 +42,8 @@ bool showsMemory(const Scenario& run, const SceneContext& context) {
     if (context.hidesResults || !supports(setup, Capability::GpuCosts) || !hasMemoryEstimate(setup))
         return false;
     const std::optional<Scenario>& baseline = context.baseline;
-    if (!baseline || !hasMemoryEstimate(*baseline) || memoryExcess(*baseline))
-        return true;
-    // Another pipeline or tensor split changes the messages far more than the ZeRO stage does.
-    const ParallelGrid own = gridOf(setup), other = gridOf(*baseline);
-    return zeroStageOf(setup) != zeroStageOf(*baseline) && own.stages == other.stages
-        && own.tensorRanks == other.tensorRanks;
+    return !baseline || !hasMemoryEstimate(*baseline) || memoryExcess(*baseline)
+        || isAboutMemory(setup, *baseline);
 }
 
 double pictureShare(const Scenario& run, const SceneContext& context) {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/reasons/mechanisms.h"
 #include "engine/record/stored_baseline.h"
 #include "engine/scenario/scenario.h"
 #include "engine/simulated/step_pattern.h"
@@ -28,6 +29,7 @@ struct SceneContext {
     bool isSideBySide = false; ///< the baseline has a picture of its own
     bool hidesResults = false; ///< before a lesson's vote
     std::optional<BaselineStep> baselineStep; ///< drawn above a pipeline's schedule
+    Reason reason; ///< the main one of the answer
 
     const Scenario& setupOf(const Scenario& run) const { return setup ? *setup : run; }
     const Scenario& setupOf(const Scenario&&) const = delete;

@@ -45,22 +45,7 @@ void shardParts(NodeFrame& node, const RoundSlice& slice, const SliceIndex& inde
             raise(slice.messages[i], 1);
 }
 
-/// Whether the hops that a ring would add take longer than the queue at the server. The picture
-/// then counts the hops, and does not stress the server's traffic.
-bool savesLatency(const RoundSlice& slice, int workers) {
-    Time latency = Time::max(), first = Time::max(), last;
-    for (const MessageEvent& message : slice.messages)
-        if (message.kind == MessageKind::Push) {
-            latency = std::min(latency, message.firstBit - message.start);
-            first = std::min(first, message.firstBit);
-            last = std::max(last, message.delivered);
-        }
-    return last > first && (workers - 2) * latency.seconds() > (last - first).seconds();
-}
-
 QString starPhase(StageFrame& frame, const RoundSlice& slice, bool oneServer) {
-    const auto workers = std::ranges::count(frame.nodes, false, &NodeFrame::server);
-    const bool countsHops = savesLatency(slice, static_cast<int>(workers));
     const MessageCount pushes = countMessages(slice, MessageKind::Push, frame.at);
     if (pushes.started == 0)
         return StageText::tr("computing");
@@ -68,10 +53,7 @@ QString starPhase(StageFrame& frame, const RoundSlice& slice, bool oneServer) {
         frame.sentence = !oneServer
             ? StageText::tr("each server collects its shard of the gradients")
             : StageText::tr("all gradients must pass through the server's link");
-        if (countsHops) {
-            frame.sentence = StageText::tr("one hop to the server, and one hop back");
-            frame.centre = {StageText::tr("hop %1 of %2").arg(1).arg(2), StageText::tr("push")};
-        }
+        frame.serverHop = 1;
         frame.step = StageText::tr("%1 of %2 pushes").arg(pushes.delivered).arg(pushes.total);
         return StageText::tr("push, %1 of %2 gradients at the servers")
             .arg(pushes.delivered)
@@ -94,8 +76,7 @@ QString starPhase(StageFrame& frame, const RoundSlice& slice, bool oneServer) {
         return StageText::tr("complete");
     frame.sentence = !oneServer ? StageText::tr("the servers send the new weights to each worker")
                                 : StageText::tr("the server sends the new weights to each worker");
-    if (countsHops)
-        frame.centre = {StageText::tr("hop %1 of %2").arg(2).arg(2), StageText::tr("pull")};
+    frame.serverHop = 2;
     frame.step = StageText::tr("%1 of %2 pulls").arg(weights.delivered).arg(weights.total);
     return StageText::tr("pull, %1 of %2 weight messages delivered")
         .arg(weights.delivered)

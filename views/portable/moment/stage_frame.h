@@ -126,6 +126,7 @@ struct StageFrame {
     QString hop; ///< of a ring: "hop 3 of 6"
     /// Two lines for the centre of a ring: its hop and "reduce-scatter", or a technique's rule.
     std::pair<QString, QString> centre;
+    int serverHop = 0; ///< 1 during the push, and 2 during the pull
     std::optional<Time> waitingSince; ///< while workers wait for others that still compute
     bool isUnfinished = false; ///< of a step that is not complete: only the states are known
 };

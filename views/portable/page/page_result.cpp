@@ -94,6 +94,12 @@ std::optional<BaselineStep> PageResult::baselineStep() const {
     return bars && hasCursor && !isSideBySide ? baselineStepOf(*bars) : std::nullopt;
 }
 
+SceneContext PageResult::contextFrom(SceneContext context) const {
+    context.baselineStep = baselineStep();
+    context.reason = answer.mainReason();
+    return context;
+}
+
 Json decidingData(const PageResult& result) {
     constexpr double textSize = minTextPixels, width = 370, switchWidth = 80;
     const DecidingComparison& deciding = result.answer.deciding;
@@ -113,10 +119,7 @@ Json barsData(const PageResult& result) {
     if (!result.bars)
         return nullptr;
     const StepBars& bars = *result.bars;
-    const StepBarsMoment moment{
-        .waits = result.waits ? result.waits->seconds() : std::vector<double>(),
-        .omitsBars = result.baselineStep().has_value(),
-        .baselineWaits = result.waits ? result.waits->baselineSeconds() : std::vector<double>()};
+    const StepBarsMoment moment{.omitsBars = result.baselineStep().has_value()};
     const double height
         = stepBarsLines(moment.omitsBars).second * StageScene{.textSize = textSize}.lineHeight();
     NumberedValues<std::string> words;

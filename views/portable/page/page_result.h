@@ -24,6 +24,8 @@ struct PageResult {
 
     /// For a pipeline, whose picture then shows both steps in place of the bars.
     std::optional<BaselineStep> baselineStep() const;
+    /// With what the result adds to it.
+    SceneContext contextFrom(SceneContext) const;
 };
 
 /// `answer` is about the run's last phase. With a baseline, it simulates for up to some seconds.

@@ -25,13 +25,6 @@ namespace ringside {
 
 namespace {
 
-SceneContext sceneContextOfPage(const PageRun& run) {
-    SceneContext context = run.annotator.context();
-    if (run.result)
-        context.baselineStep = run.result->baselineStep();
-    return context;
-}
-
 using Json = nlohmann::json;
 
 /// Every moment of the round at which something may change.
@@ -179,7 +172,7 @@ PageRounds::PageRounds(const PageRun& run)
     word({});
     for (const QSizeF& size : {QSizeF(960, 440), QSizeF(640, 460), QSizeF(380, 470)})
         m_layouts.push_back(layoutStage(
-            run.scenario(), QRectF(QPointF(), size), 1, false, sceneContextOfPage(run)));
+            run.scenario(), QRectF(QPointF(), size), 1, false, run.annotator.context()));
 }
 
 std::int64_t PageRounds::units(Time time) const {
@@ -316,7 +309,7 @@ void PageRounds::addFrames(const Round& round, Json& row) {
 }
 
 Json PageRounds::scenesOf(const Round& round) {
-    const SceneContext context = sceneContextOfPage(m_run);
+    const SceneContext context = m_run.annotator.context();
     const SceneInput input{m_run.scenario(), round.slice, round.index, context};
     Json numbers = Json::array();
     for (const StageLayout& layout : m_layouts)

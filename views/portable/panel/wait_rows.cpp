@@ -48,24 +48,10 @@ std::optional<ModelInput> waitsBaselineInput(const Phase& phase, const Scenario&
     return simulationInput(baseline);
 }
 
-std::vector<double> WaitRows::seconds() const {
-    std::vector<double> all;
-    for (const WorkerWait& worker : workers)
-        if (elapsed > 0)
-            all.push_back(worker.seconds);
-    return all;
-}
-
-std::vector<double> WaitRows::baselineSeconds() const {
-    std::vector<double> all;
-    for (const WorkerWait& worker : workers)
-        if (elapsed > 0 && !baseline.isEmpty())
-            all.push_back(worker.baselineSeconds);
-    return all;
-}
-
 bool WaitRows::isNotable() const {
-    return std::ranges::any_of(seconds(), [this](double wait) { return wait > 0.01 * elapsed; });
+    return elapsed > 0 && std::ranges::any_of(workers, [this](const WorkerWait& worker) {
+        return worker.seconds > 0.01 * elapsed;
+    });
 }
 
 WaitRows WaitRows::unknown(int workers) {
@@ -102,6 +88,7 @@ WaitRows WaitRows::of(const RunStore& store, const Phase& phase, const WaitTotal
     // The end of a live phase is unknown, so its bars approach the full width without reaching it.
     // They do not jump when a long phase ends.
     constexpr double stepsAtHalfWidth = 50;
+    rows.steps = steps;
     if ((!store.end() || steps >= stepsAtHalfWidth) && !phase.isDisrupted() && steps > 0)
         rows.fullBar *= 1 + stepsAtHalfWidth / steps;
     return rows;
@@ -142,12 +129,13 @@ QString WaitRows::waitText(double seconds) const {
 QStringList WaitRows::headings() const {
     if (elapsed <= 0)
         return {tr("Waiting per worker"), tr("Waited")};
-    const QString time = waitText(elapsed);
+    const QString time = waitText(elapsed), count = countText(std::llround(steps));
     if (!baseline.isEmpty()) // its waits may be longer than this run
-        return {(followsChange ? tr("Waited after the change: %1 → this run")
-                               : tr("Waited: %1 → this run"))
-                    .arg(baseline),
-            tr("Waited: baseline → this run"), tr("Waited")};
+        return {(followsChange ? tr("Waited in %2 steps after the change: %1 → this run")
+                               : tr("Waited in %2 steps: %1 → this run"))
+                    .arg(baseline, count),
+            tr("Waited in %1 steps: baseline → this run").arg(count),
+            tr("Waited in %1 steps").arg(count), tr("Waited")};
     if (followsChange)
         return {tr("Waited in %1 after the change").arg(time), tr("Waited after the change"),
             tr("Waited")};

@@ -46,6 +46,7 @@ struct WaitRows {
 public:
     std::vector<WorkerWait> workers; ///< by rank
     double elapsed = 0; ///< cluster seconds; 0 while the waits are unknown
+    double steps = 0; ///< gradients per worker
     double fullBar = 1; ///< seconds
     bool followsChange = false;
     QString baseline; ///< its name; empty if its waits are unknown or not comparable
@@ -55,9 +56,6 @@ public:
     static WaitRows of(const RunStore&, const Phase&, const WaitTotals&, const QString& baseline,
         const std::vector<double>& baselineWaits);
 
-    /// By rank; empty while they are unknown.
-    std::vector<double> seconds() const;
-    std::vector<double> baselineSeconds() const;
     /// False if all waits are practically zero.
     bool isNotable() const;
     /// All workers if there are `count`; otherwise those that differ most, and then the median.

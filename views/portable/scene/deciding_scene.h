@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/answer/deciding_comparison.h"
+#include "engine/answer/cause_text.h"
 #include "views/portable/scene/scene.h"
 
 namespace ringside {

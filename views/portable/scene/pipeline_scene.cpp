@@ -338,18 +338,11 @@ private:
         return texts.join(QString::fromUtf8(brief ? ", …, " : ", "));
     }
 
-    /// Whether the wait at a row's ends is notably longer than the bubble, which the result states
-    /// for links that take no time.
-    bool hasSlowLinks() const {
-        const std::vector<MessageEvent>& all = m_input.slice.messages;
-        const auto first = std::ranges::find(all, MessageKind::Forward, &MessageEvent::kind);
-        if (first == all.end())
-            return false;
-        for (const PassSpan& span : passSpans(m_input.slice.memory.front()))
-            if (span.pass)
-                return 4 * (first->delivered - first->start).seconds()
-                    > (span.end - span.begin).seconds();
-        return false;
+    /// The result states the bubble for links that take no time.
+    QString idleText() const {
+        const std::optional<StepPart> part = m_input.context.reason.part;
+        return part >= StepPart::SlowLinks && part <= StepPart::Latency ? SceneText::tr("idle")
+                                                                        : SceneText::tr("bubble");
     }
 
     void drawPasses(Rank rank, const std::vector<PassSpan>& spans) const {
@@ -359,9 +352,7 @@ private:
                     m_scene.box(boxOf(rank, part), fillOf(state));
                     const bool isAtEnd = part.from == m_step.from || part.until == m_step.until;
                     if (state == NodeState::Wait && isAtEnd && m_grid.stages > 1)
-                        m_scene.text(boxOf(rank, part),
-                            {hasSlowLinks() ? SceneText::tr("idle") : SceneText::tr("bubble")},
-                            {Ink::OnWaiting});
+                        m_scene.text(boxOf(rank, part), {idleText()}, {Ink::OnWaiting});
                 });
         };
         Time drawn = m_step.from;

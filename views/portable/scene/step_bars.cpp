@@ -2,13 +2,11 @@
 #include "views/portable/scene/step_bars.h"
 
 #include "engine/answer/setup_answer.h"
-#include "engine/answer/step_profile.h"
 #include "engine/answer/what_if_result.h"
 #include "engine/results/simulation_cost.h"
 #include "engine/scenario/architectures.h"
 #include "engine/scenario/cluster/random_timing.h"
 #include "engine/scenario/equivalence.h"
-#include "engine/scenario/partition/parallel_grid.h"
 #include "engine/scenario/workload.h"
 #include "engine/words/catalog_words.h"
 
@@ -39,20 +37,6 @@ std::int64_t workPerStep(const Scenario& scenario) {
                                                     : globalBatch(scenario);
 }
 
-/// Local SGD has the hops of a ring, once in each period.
-int hopsOfSteps(ModelInput input, Step steps) {
-    ArchitectureSettings& settings = input.scenario.architecture;
-    const ParallelGrid grid = gridOf(input.scenario);
-    const bool isOneGroup
-        = grid.tensorRanks == grid.workers() && !supports(input.scenario, Capability::GpuCosts);
-    if ((splitsModel(settings.kind) && !isOneGroup) || settings.overlap != Overlap::None)
-        return 0;
-    const Step exchanges = steps / localStepCount(settings);
-    if (localStepCount(settings) > 1)
-        settings = {.kind = ArchitectureKind::Ring};
-    return static_cast<int>(std::llround(hopsInARow(input)) * exchanges);
-}
-
 } // namespace
 
 StepBars simulateStepBars(
@@ -81,8 +65,6 @@ StepBars simulateStepBars(
                 .shownSteps = hasEvents && hasWholeSteps ? std::llround(bar.steps) : 0,
                 .simulatedSteps = stepsToSimulate(simulated),
                 .keepGoing = keepGoing});
-        if (bar.pattern.hasEvents)
-            bar.hops = hopsOfSteps(side.input, std::llround(bar.steps));
     }
     return bars;
 }
@@ -97,6 +79,17 @@ void takeHeadline(StepBars& bars, const SetupAnswer& answer, std::int64_t sample
                     ? *side.epochSeconds * static_cast<double>(globalBatch(bar.scenario))
                         / static_cast<double>(samples)
                     : side.stepSeconds.value_or(0));
+        bar.hops = 0;
+        bar.hasQueue = false;
+        for (const Reason& reason : answer.reasons) {
+            const double own = index == 0 ? reason.baseline : reason.own,
+                         other = index == 0 ? reason.own : reason.baseline;
+            if (reason.mechanism == Mechanism::Hops)
+                bar.hops = static_cast<int>(std::lround(own * bar.steps));
+            else if (reason.mechanism == Mechanism::LinkBytes
+                || reason.mechanism == Mechanism::TakingTurns)
+                bar.hasQueue = own > other && hasServers(bar.scenario.architecture.kind);
+        }
     }
     bars[1].isPrice = answer.deciding.isMemory && bars[1].seconds > 1.01 * bars[0].seconds;
     bars[0].name = capital(sides[0].name);

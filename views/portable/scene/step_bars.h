@@ -16,7 +16,8 @@ struct StepBar {
     Scenario scenario;
     double steps = 1; ///< for as many samples as the other side's
     StepPattern pattern;
-    int hops = 0; ///< in these steps; 0 where they do not follow each other
+    int hops = 0; ///< in these steps; 0 unless they are a reason
+    bool hasQueue = false; ///< at a server, and that is a reason
     QString name;
     double seconds = 0;
     bool isPrice = false; ///< it takes longer, and saves memory

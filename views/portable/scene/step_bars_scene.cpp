@@ -1,10 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/portable/scene/step_bars_scene.h"
 
-#include "engine/answer/step_profile.h"
+#include "engine/answer/cause_text.h"
 #include "engine/scenario/architectures.h"
-#include "engine/scenario/cluster/stragglers.h"
-#include "engine/scenario/cluster/topology.h"
 #include "engine/scenario/partition/parallel_grid.h"
 #include "engine/scenario/workload.h"
 #include "engine/words/node_names.h"
@@ -12,7 +10,6 @@
 #include "views/portable/moment/round_slice.h"
 
 #include <QCoreApplication>
-#include <QLocale>
 
 #include <algorithm>
 #include <cmath>
@@ -38,62 +35,10 @@ QStringList barTitles(const StepBars& bars) {
         StepBarsText::tr("%1, to scale").arg(span), span};
 }
 
-bool isLatencyBound(const StepBar& bar) {
-    const ClusterSettings& cluster = bar.scenario.cluster;
-    return rackCount(cluster) == 1 && bar.hops * cluster.latencyS > 0.08 * bar.seconds;
-}
-
-/// Without a queue, the weights would return in the time that the gradient took.
-bool queuesAtServer(const StepBar& bar) {
-    return bar.hops > 0 && hasServers(bar.scenario.architecture.kind)
-        && slowerWorkers(bar.scenario).empty()
-        && (bar.pattern.waiting - 1.5 * bar.pattern.sending) * bar.seconds
-        > bar.hops * bar.scenario.cluster.latencyS;
-}
-
-/// What the bar's worker sends, from the longest wording to the shortest.
-QStringList barNotes(const StepBar& bar) {
-    const StepPattern& pattern = bar.pattern;
-    const Scenario& scenario = bar.scenario;
-    const QString worker = shortName(pattern.worker, scenario.cluster.workers);
-    if (!pattern.hasEvents)
-        return {StepBarsText::tr("mean shares of %1").arg(worker), worker};
-    if (pattern.bytes == 0)
-        return {StepBarsText::tr("%1 sends nothing").arg(worker), worker};
-    const QString sent
-        = StepBarsText::tr("%1 sends %2").arg(worker, bytesText(pattern.bytes * bar.steps));
-    // Beside the link between nodes or racks, those within one hardly count.
-    if ((supports(scenario, Capability::GpuCosts) || usesUplinks(scenario))
-        && pattern.bytesLeavingRack > 0) {
-        const QString bytes = bytesText(pattern.bytesLeavingRack * bar.steps);
-        if (!scenario.cluster.gpusPerNode)
-            return {StepBarsText::tr("%1 leave a rack").arg(bytes), bytes};
-        return {StepBarsText::tr("%1 leave a node, over the slower link").arg(bytes),
-            StepBarsText::tr("%1 leave a node").arg(bytes), worker};
-    }
-    if (bar.hops == 0)
-        return {sent, worker};
-    const QString count = bar.hops == 1 ? StepBarsText::tr("1 hop")
-                                        : StepBarsText::tr("%1 hops").arg(countText(bar.hops));
-    QStringList notes{QStringLiteral("%1; %2").arg(count, sent), count};
-    const double latency = scenario.cluster.latencyS;
-    if (queuesAtServer(bar)) {
-        const QString bytes = bytesText(pattern.bytes * busiestServerGradients(scenario));
-        const QString carried = StepBarsText::tr("%1 queue at a server")
-                                    .arg(bar.steps == 1 ? bytes
-                                                        : QStringLiteral("%1 × %2").arg(
-                                                              threeDigits(bar.steps), bytes));
-        const QString hops = isLatencyBound(bar)
-            ? StepBarsText::tr("%1 of %2").arg(count, durationText(latency))
-            : count;
-        notes = QStringList{
-            QStringLiteral("%1; %2").arg(hops, carried), isLatencyBound(bar) ? hops : carried};
-    } else if (isLatencyBound(bar)) {
-        notes
-            = QStringList{StepBarsText::tr("%1 of %2; %3").arg(count, durationText(latency), sent)}
-            + notes;
-    }
-    return notes;
+/// Whose step the bar shows.
+QString barNote(const StepBar& bar) {
+    const QString worker = shortName(bar.pattern.worker, bar.scenario.cluster.workers);
+    return bar.pattern.hasEvents ? worker : StepBarsText::tr("%1, on average").arg(worker);
 }
 
 QRectF partOfBar(const QRectF& bar, double from, double until) {
@@ -108,16 +53,14 @@ public:
 
     void draw(const StepBarsMoment& moment) const {
         if (moment.omitsBars)
-            return drawWaits(row(0.1, 1), moment.waits, {});
+            return;
         m_scene.text(row(0, 1.1), barTitles(m_bars),
             m_bars[1].isPrice ? TextStyle{Ink::Text, -1, true} : TextStyle{.align = -1});
         for (std::size_t side = 0; side < m_bars.size(); ++side)
             drawSide(side);
         if (moment.cursor)
             drawCursor(*moment.cursor);
-        const double top = sideTop(2) + 0.1;
-        drawKey(row(top, 1));
-        drawWaits(row(top + 1, 1), moment.waits, moment.baselineWaits);
+        drawKey(row(sideTop(2) + 0.1, 1));
     }
 
     QRectF barOf(std::size_t side) const {
@@ -150,7 +93,7 @@ private:
         m_scene.text({head.topLeft(), QSizeF(name, head.height())},
             {marked, side == 0 ? StepBarsText::tr("Baseline") : StepBarsText::tr("This setup")},
             {ink, -1, true});
-        m_scene.text(head.adjusted(name + 0.4 * m_line, 0, 0, 0), barNotes(bar), {.align = -1});
+        m_scene.text(head.adjusted(name + 0.4 * m_line, 0, 0, 0), {barNote(bar)}, {.align = -1});
         m_scene.text({QPointF(box.right() + 0.4 * m_line, box.top()),
                          QSizeF(widthOf(durationText(bar.seconds)), box.height())},
             {durationText(bar.seconds)}, {ink, -1, true});
@@ -165,32 +108,17 @@ private:
             if (const QRectF part = partOfBar(box, span.from, span.until);
                 inkOfState(span.state) == Ink::Waiting && part.width() >= 2)
                 waits.push_back(part);
-        if (queuesAtServer(bar) && std::ssize(waits) <= std::lround(bar.steps)) {
+        if (bar.hasQueue && bar.pattern.hasEvents && std::ssize(waits) <= std::lround(bar.steps)) {
             for (const QRectF& wait : waits)
-                labelQueue(wait,
-                    isLatencyBound(bar) ? box.width() * bar.scenario.cluster.latencyS / bar.seconds
-                                        : 0);
-        } else if (isLatencyBound(bar) && std::ssize(waits) == bar.hops
-            && slowerWorkers(bar.scenario).empty()
+                m_scene.text(wait,
+                    {StepBarsText::tr("queue at the server"), StepBarsText::tr("queue")},
+                    {Ink::OnWaiting});
+        } else if (bar.hops > 0 && bar.pattern.hasEvents && std::ssize(waits) == bar.hops
             && std::ranges::min(waits, {}, &QRectF::width).width()
                 >= estimatedWidth(QString::number(bar.hops), minTextPixels)) {
             for (int hop = 0; const QRectF& wait : waits)
                 m_scene.text(wait, {QString::number(++hop)}, {Ink::OnWaiting});
         }
-    }
-
-    /// `hop` is the width of the latency before and after the queue.
-    void labelQueue(const QRectF& wait, double hop) const {
-        const QRectF queue = wait.adjusted(hop, 0, -hop, 0);
-        m_scene.text(queue, {StepBarsText::tr("queue at the server"), StepBarsText::tr("queue")},
-            {Ink::OnWaiting});
-        if (hop == 0 || queue.width() < 0)
-            return;
-        for (int number = 0; const double left : {wait.left(), queue.right()})
-            m_scene.text({left, wait.top(), hop, wait.height()}, {QString::number(++number)},
-                {Ink::OnWaiting});
-        for (const double x : {queue.left(), queue.right()})
-            m_scene.box({x - 1, wait.top(), 2, wait.height()}, Ink::Panel);
     }
 
     /// A short send is widened to stay visible, unless there are so many that they would then
@@ -257,43 +185,11 @@ private:
         }
     }
 
-    /// Each worker's seconds, or their range if they are alike or do not fit. Without the
-    /// baseline's waits, those of a faster setup would look like its drawback.
-    void drawWaits(const QRectF& line, const std::vector<double>& waits,
-        const std::vector<double>& baseline) const {
-        constexpr double maxSpread = 0.05;
-        if (waits.empty())
-            return;
-        const auto workers = static_cast<int>(waits.size());
-        const auto [least, most] = std::ranges::minmax(waits);
-        const int decimals = most < 10 ? 2 : most < 100 ? 1 : 0;
-        const auto seconds
-            = [decimals](double wait) { return QLocale().toString(wait, 'f', decimals); };
-        const auto range = [&](const std::vector<double>& all) {
-            const auto [low, high] = std::ranges::minmax(all);
-            return seconds(low) == seconds(high)
-                ? StepBarsText::tr("%1 s").arg(seconds(high))
-                : StepBarsText::tr("%1 to %2 s").arg(seconds(low), seconds(high));
-        };
-        QStringList named, texts;
-        for (Rank worker = 0; const double wait : waits)
-            named << shortName(worker++, workers) + u' ' + seconds(wait);
-        if (!baseline.empty())
-            texts
-                << StepBarsText::tr("Each worker waited %1 (baseline: %2)")
-                       .arg(range(waits), range(baseline))
-                << StepBarsText::tr("Waited %1 (baseline: %2)").arg(range(waits), range(baseline));
-        else if (most - least > maxSpread * most && seconds(least) != seconds(most))
-            texts << StepBarsText::tr("Waited (s): %1").arg(named.join(QStringLiteral(",  ")));
-        texts << StepBarsText::tr("Each worker has waited %1").arg(range(waits));
-        m_scene.text(line, texts, {Ink::Text, -1});
-    }
-
     StageScene& m_scene;
     const StepBars& m_bars;
     double m_line = m_scene.lineHeight();
     double m_barLines = std::clamp(
-        0.8 + (m_scene.area.height() / m_line - stepBarsLines(false).first) / 2, 0.8, 1.5);
+        0.8 + (m_scene.area.height() / m_line - stepBarsLines(false).first) / 2, 0.8, 2.0);
 };
 
 } // namespace
@@ -305,8 +201,8 @@ Ink inkOfState(NodeState state) {
 }
 
 std::pair<double, double> stepBarsLines(bool omitsBars) {
-    const double lines = omitsBars ? 1.3 : 7.2;
-    return {lines, omitsBars ? lines : lines + 1.4};
+    const double lines = omitsBars ? 0.2 : 6.2;
+    return {lines, omitsBars ? lines : lines + 2.4};
 }
 
 StepBarsScene stepBarsScene(
@@ -355,7 +251,7 @@ QString stepBarsDescription(const StepBars& bars) {
         lines << StepBarsText::tr("%1: %2, of which %3 computing, %4 sending and %5 waiting (%6)")
                      .arg(bar.name, durationText(bar.seconds), shareText(bar.pattern.computing),
                          shareText(bar.pattern.sending), shareText(bar.pattern.waiting),
-                         barNotes(bar).first());
+                         barNote(bar));
     return lines.join(u'\n');
 }
 

@@ -12,9 +12,7 @@ struct RoundSlice;
 /// What changes while the bars stay.
 struct StepBarsMoment {
     std::optional<double> cursor; ///< a share of the setup's bar; see cursorOnBar()
-    std::vector<double> waits; ///< each worker's seconds so far; may be empty
     bool omitsBars = false; ///< the animation has both steps; see baselineStepOf()
-    std::vector<double> baselineWaits; ///< for the same samples; may be empty
 };
 
 struct StepBarsScene {

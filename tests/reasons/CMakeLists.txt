@@ -1,0 +1,1 @@
+ringside_test(reasons STANDALONE LINK engine-answer LABELS slow)
