@@ -1437,10 +1437,6 @@
         <translation>%1 für dieselbe Rechenarbeit, und jeder Schritt braucht %2 für Kommunikation</translation>
     </message>
     <message>
-        <source>more messages travel while slow workers still compute</source>
-        <translation>mehr Nachrichten sind unterwegs, während langsame Worker noch rechnen</translation>
-    </message>
-    <message>
         <source>fewer messages travel while slow workers still compute</source>
         <translation>weniger Nachrichten sind unterwegs, während langsame Worker noch rechnen</translation>
     </message>
@@ -1628,21 +1624,13 @@
         <source>less is sent, but the baseline hides its transfers behind computation</source>
         <translation>es wird weniger gesendet, aber die Basis überträgt während des Rechnens</translation>
     </message>
+    <message>
+        <source>the latency passes while the links are busy anyway</source>
+        <translation>die Latenz verstreicht, während die Links ohnehin belegt sind</translation>
+    </message>
 </context>
 <context>
     <name>CauseLabel</name>
-    <message>
-        <source>%1 (%2) on %3</source>
-        <translation>%1 (%2) für %3</translation>
-    </message>
-    <message>
-        <source>With the baseline in brackets, a step spends %1. That adds up to %2 (%3).</source>
-        <translation>Ein Schritt braucht, mit der Basis in Klammern, %1. Zusammen sind das %2 (%3).</translation>
-    </message>
-    <message>
-        <source>An epoch has %1 (%2) steps, so it takes %3 (%4).</source>
-        <translation>Eine Epoche hat %1 (%2) Schritte, dauert also %3 (%4).</translation>
-    </message>
     <message>
         <source>waiting for slow workers</source>
         <translation>das Warten auf langsame Worker</translation>
@@ -1838,6 +1826,26 @@
     <message>
         <source>a server&apos;s %1</source>
         <translation>%1 bei einem Server</translation>
+    </message>
+    <message>
+        <source>%1 instead of %2 on %3</source>
+        <translation>%1 statt %2 für %3</translation>
+    </message>
+    <message>
+        <source>In all, a global batch takes %1 instead of %2.</source>
+        <translation>Insgesamt dauert ein globaler Batch %1 statt %2.</translation>
+    </message>
+    <message>
+        <source>Against the baseline, a step spends %1.</source>
+        <translation>Gegenüber der Basis braucht ein Schritt %1.</translation>
+    </message>
+    <message>
+        <source>The tokens per second are %1 instead of %2.</source>
+        <translation>Die Tokens pro Sekunde sind %1 statt %2.</translation>
+    </message>
+    <message>
+        <source>An epoch takes %1 instead of %2.</source>
+        <translation>Eine Epoche dauert %1 statt %2.</translation>
     </message>
 </context>
 <context>

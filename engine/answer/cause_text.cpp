@@ -4,6 +4,7 @@
 #include "engine/scenario/architectures.h"
 #include "engine/scenario/cluster/stragglers.h"
 #include "engine/scenario/equivalence.h"
+#include "engine/scenario/presets/cluster_links.h"
 #include "engine/setup/layout_table.h"
 #include "engine/setup/workload_view.h"
 #include "engine/words/catalog_words.h"
@@ -66,39 +67,42 @@ public:
         return number.isEmpty() && reason.part ? partTime(*reason.part).number : number;
     }
 
-    QString calculation(const Explanation& explanation) const {
+    QString calculation() const {
         constexpr double visibleShare = 1e-3;
         QStringList parts;
-        for (int index = stepPartCount; index-- > 0;) {
+        for (int index = 0; index < stepPartCount; ++index) {
             const auto part = static_cast<StepPart>(index);
             const double own = m_own.parts[part], other = m_baseline.parts[part];
-            if (std::abs(own) > visibleShare * m_own.seconds
-                || std::abs(other) > visibleShare * m_baseline.seconds)
-                parts << CauseLabel::tr("%1 (%2) on %3")
+            if (std::abs(own - other) > visibleShare * std::min(m_own.seconds, m_baseline.seconds))
+                parts << CauseLabel::tr("%1 instead of %2 on %3")
                              .arg(timeOrZero(own, m_own), timeOrZero(other, m_baseline),
                                  partName(part));
         }
-        const QString step = CauseLabel::tr("With the baseline in brackets, a step spends %1. That "
-                                            "adds up to %2 (%3).")
-                                 .arg(parts.join(QStringLiteral(", ")), durationText(m_own.seconds),
-                                     durationText(m_baseline.seconds));
-        const double own = stepsInPeriod(m_own, m_baseline),
-                     other = stepsInPeriod(m_baseline, m_own);
-        if (isTimedPerStep(m_own.scenario))
-            return own == other
-                ? step
-                : step + u' ' + capital(wordingOf(stepsOf(explanation)).clause) + u'.';
-        return step + u' '
-            + CauseLabel::tr("An epoch has %1 (%2) steps, so it takes %3 (%4).")
-                  .arg(threeDigits(own), threeDigits(other), durationText(own * m_own.seconds),
-                      durationText(other * m_baseline.seconds));
+        if (parts.isEmpty() && m_own.workPerStep() == m_baseline.workPerStep())
+            return {};
+        QStringList sentences{CauseLabel::tr("In all, a global batch takes %1 instead of %2.")
+                .arg(durationText(m_own.seconds), durationText(m_baseline.seconds))};
+        if (!parts.isEmpty())
+            sentences.prepend(CauseLabel::tr("Against the baseline, a step spends %1.")
+                    .arg(parts.join(QStringLiteral("; "))));
+        const auto total = [](const StepBreakdown& side, const StepBreakdown& other) {
+            const double steps = stepsInPeriod(side, other);
+            return isTimedPerStep(side.scenario)
+                ? QStringLiteral("%1 ÷ %2").arg(
+                      threeDigits(side.workPerStep()), durationText(side.seconds))
+                : QStringLiteral("%1 × %2 ≈ %3")
+                      .arg(threeDigits(steps), durationText(side.seconds),
+                          durationText(steps * side.seconds));
+        };
+        sentences << (isTimedPerStep(m_own.scenario)
+                ? CauseLabel::tr("The tokens per second are %1 instead of %2.")
+                : CauseLabel::tr("An epoch takes %1 instead of %2."))
+                         .arg(total(m_own, m_baseline), total(m_baseline, m_own));
+        return sentences.join(u' ');
     }
 
 private:
     static bool isShort(const QString& text) { return text.split(u' ').size() <= maxCauseWords; }
-    static const Reason& stepsOf(const Explanation& explanation) {
-        return *std::ranges::find(explanation.reasons, std::optional<StepPart>(), &Reason::part);
-    }
     static QString joined(
         const QString& first, const QString& second, const Reason& one, const Reason& other) {
         return (one.seconds * other.seconds > 0 ? tr("%1, and %2") : tr("%1, but %2"))
@@ -239,10 +243,8 @@ private:
     }
 
     QString hiddenDelay(bool saves) const {
-        const double own = m_own.parts[StepPart::Stragglers];
         if (saves)
-            return own < 0 ? tr("late workers compute while the others communicate")
-                           : tr("more messages travel while slow workers still compute");
+            return tr("late workers compute while the others communicate");
         return slowerWorkers(m_own.scenario).empty()
             ? tr("only in the baseline do late workers compute while the others communicate")
             : tr("fewer messages travel while slow workers still compute");
@@ -356,7 +358,10 @@ private:
 
     ReasonWording stepTime(const Reason& reason) const {
         const QString own = durationText(reason.own), other = durationText(reason.baseline);
-        return {tr("no part of a step changes notably"),
+        const bool hidesLatency = networkSpeed(m_own.scenario.cluster).latencyS
+            != networkSpeed(m_baseline.scenario.cluster).latencyS;
+        return {hidesLatency ? tr("the latency passes while the links are busy anyway")
+                             : tr("no part of a step changes notably"),
             {m_own.workPerStep() == m_baseline.workPerStep()
                     ? CauseLabel::tr("Time per step")
                     : CauseLabel::tr("Time for %1 samples")
@@ -519,7 +524,7 @@ CauseText causeText(
     const Explanation& explanation, const StepBreakdown& own, const StepBreakdown& baseline) {
     const CauseWriter writer(own, baseline);
     return {capital(writer.sentence(explanation)) + u'.', writer.number(explanation.deciding),
-        writer.calculation(explanation)};
+        writer.calculation()};
 }
 
 QString memoryCauseText(const Reason& reason) {

@@ -184,6 +184,9 @@ std::vector<MechanismRule> linkRules() {
                 return sides.agree(latencyOf) && sides.both(hasComparableHops);
             }},
         {HopLatency, {Latency}, MoreCosts, latencyOf},
+        // Latency that passes while a slow link is busy seems to shorten the transfers.
+        {HopLatency, {Transfer}, MoreSaves, latencyOf,
+            [](const Sides& sides) { return sides.agree(bandwidthOf) && sides.agree(settingsOf); }},
     };
 }
 

@@ -34,10 +34,13 @@ std::vector<Reason> allReasons(const StepBreakdown& own, const StepBreakdown& ba
         Reason reason = reasonForPart(part, own, baseline);
         reason.seconds = (own.parts[part] - baseline.parts[part]) * (ownSteps + steps) / 2;
         const auto same = std::ranges::find(reasons, reason.mechanism, &Reason::mechanism);
-        if (same == reasons.end() || reason.mechanism == Mechanism::PartTime)
+        if (same == reasons.end() || reason.mechanism == Mechanism::PartTime) {
             reasons.push_back(reason);
-        else // one mechanism can change several parts
-            same->seconds += reason.seconds;
+            continue;
+        }
+        if (std::abs(reason.seconds) >= std::abs(same->seconds))
+            same->part = part;
+        same->seconds += reason.seconds; // one mechanism can change several parts
     }
     return reasons;
 }

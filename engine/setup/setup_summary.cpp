@@ -116,7 +116,7 @@ Scenario chosenScenario(const Scenario& scenario) {
     const WorkloadPreset* workload = workloadPresetOf(scenario);
     Scenario chosen = transformer ? transformerScenario(*transformer)
         : workload                ? workloadScenario(*workload)
-                                  : Scenario();
+                                  : scenarioFromJson(builtInScenarios().front().text);
     return ScenarioRequest(chosen).withArchitecture(scenario.architecture.kind).adapted().scenario;
 }
 
@@ -124,12 +124,17 @@ QStringList otherSettingTexts(const Scenario& scenario) {
     static const Scenario defaults;
     const Scenario chosen = chosenScenario(scenario);
     const std::vector<ArchitectureOption> options = mainOptions(scenario);
+    const auto isUsual = [&](const ScenarioField& field) {
+        const auto equals = [&](const Scenario& other) {
+            return field.valueText(scenario) == field.valueText(other);
+        };
+        return (isTuning(field.path(), scenario) && equals(chosen))
+            || (equals(defaults) && !scenario.model.transformer);
+    };
     QStringList texts;
     for (const ScenarioField& field : scenarioFields()) {
         if (!field.setting.value || field.setting.effect == Effect::Neither
-            || isShownElsewhere(field.path(), options) || !field.isFor(scenario)
-            || field.valueText(scenario)
-                == field.valueText(isTuning(field.path(), scenario) ? chosen : defaults))
+            || isShownElsewhere(field.path(), options) || !field.isFor(scenario) || isUsual(field))
             continue;
         texts << (field.setting.type == SettingType::List
                 ? field.labelText()

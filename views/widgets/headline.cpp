@@ -266,7 +266,7 @@ QRect Headline::layOutCause(QTextLayout& layout, int width) const {
         line.setPosition(QPoint(0, offer.y()));
     }
     layout.endLayout();
-    if (m_offer && offer.right() >= width)
+    if (!m_offerButton->isHidden() && offer.right() >= width)
         offer.moveTo(0, offer.y() + pitch);
     return offer;
 }
@@ -367,14 +367,21 @@ void Headline::setNameColours(std::function<QColor(const SetupColour&)> colourOf
 void Headline::placeButtons() {
     m_below = m_wholeBelow;
     m_note = m_wholeNote;
-    for (QString* text : {&m_note, &m_below}) {
-        const QString whole = *text;
-        for (qsizetype end = whole.size();
-            m_isFixed && end > 0 && belowHeight(width()) > 2 * sentenceLine() + 1;) {
+    const auto isTooHigh
+        = [this] { return m_isFixed && belowHeight(width()) > 2 * sentenceLine() + 1; };
+    const auto elide = [&isTooHigh](QString& text) {
+        const QString whole = text;
+        for (qsizetype end = whole.size(); end > 0 && isTooHigh();) {
             end = whole.lastIndexOf(u' ', end - 1);
-            *text = end > 0 ? whole.left(end) + QStringLiteral(" …") : QString();
+            text = end > 0 ? whole.left(end) + QStringLiteral(" …") : QString();
         }
-    }
+    };
+    if (m_offer && m_offerButton->isHidden())
+        m_offerButton->show();
+    elide(m_note);
+    if (isTooHigh()) // the cause comes first
+        m_offerButton->hide();
+    elide(m_below);
     if (m_listLength > 0) {
         QTextLayout layout;
         const QPointF corner = placeLead(layout);

@@ -3,6 +3,7 @@
 
 #include "engine/prediction/calculation.h"
 #include "engine/results/epoch_evaluation.h"
+#include "engine/scenario/equivalence.h"
 #include "engine/scenario/workload.h"
 #include "engine/words/catalog_words.h"
 #include "engine/words/verdict_words.h"
@@ -244,6 +245,9 @@ void StatusStrip::refresh() {
         status.answer.cause = m_elsewhere;
     if (m_showsLearning && status.isResult)
         status.answer = status.answer.withCauseOfLoss();
+    if (SetupAnswer& answer = status.answer; answer.deciding.isMemory && answer.baseline
+        && makeSameUpdates(answer.own.scenario, answer.baseline->scenario))
+        answer.price.text.clear(); // it is the memory, which the large number states
     showKind(status);
     setWarns(!m_session.warning().isEmpty());
     m_sentence->setLive(!idle);

@@ -165,7 +165,17 @@ public:
                 "VGG-16 > Ring allreduce > overlap=none > compression=top_k > Parameter server",
                 "Parameter server > 2 racks, 10 Mbit/s > servers=4",
                 "GPT-2 124M > Pipeline parallelism > sequence=256 > GPipe",
-                "Pipeline parallelism > GPipe > 1F1B", "ResNet-50 > workers=4 > gradient_bits=16"})
+                "Pipeline parallelism > GPipe > 1F1B", "ResNet-50 > workers=4 > gradient_bits=16",
+                "ResNet-50 > one straggler × 4 > Parameter server > servers=8 > Asynchronous "
+                "parameter server",
+                "BERT-large > Fully sharded > Ring allreduce",
+                "2 racks, 10 Mbit/s > cluster.between_racks.latency_s=5ms",
+                "8 workers > 100 Mbit/s, 5 ms > overlap within a step > no overlap",
+                "Parameter server > 4 servers > Ring allreduce",
+                "Parameter server > 4 servers > Ring allreduce > Parameter server",
+                "ResNet-50 > workers=32 & batch=256",
+                "2 racks, 10 Mbit/s > cluster.between_racks.latency_s=100ms",
+                "GPT-2 124M > workers=4 & accumulation_steps=10"})
             addPath(path);
     }
 
@@ -200,7 +210,7 @@ private:
             }
     }
 
-    /// Each step is an entry of the setup bar, or a setting that is typed under More.
+    /// Each step is an entry of the setup bar, or settings that are typed under More.
     void addPath(const QString& path) {
         ComparedSetup setup = m_first;
         ScenarioRequest before = setup.request;
@@ -209,10 +219,12 @@ private:
             const Choices choices = setupBarChoices(before, true);
             const auto entry = std::ranges::find(choices, step, &Choices::value_type::first);
             const Scenario shown = before.adapted().scenario;
+            std::vector<std::string> typed;
+            for (const QString& setting : step.split(" & "))
+                typed.push_back(setting.toStdString());
             setup = afterChoice(setup,
-                entry != choices.end()
-                    ? entry->second
-                    : before.withEdit(shown, withSetting(shown, step.toStdString())));
+                entry != choices.end() ? entry->second
+                                       : before.withEdit(shown, withSettings(shown, typed)));
         }
         lines.push_back({"first-run > " + path, before, [setup] { return setup; }});
     }
