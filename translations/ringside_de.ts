@@ -1285,14 +1285,6 @@
         <translation>%1 pro Epoche</translation>
     </message>
     <message>
-        <source>stragglers hid %1 anyway</source>
-        <translation>Straggler verdeckten ohnehin %1</translation>
-    </message>
-    <message>
-        <source>stragglers hide %1</source>
-        <translation>Straggler verdecken %1</translation>
-    </message>
-    <message>
         <source>%1 less goes to %2</source>
         <translation>%1 weniger entfallen auf %2</translation>
     </message>
@@ -1317,10 +1309,6 @@
         <translation>eine Epoche braucht %1</translation>
     </message>
     <message>
-        <source>%1, among other changes</source>
-        <translation>%1, neben weiteren Änderungen</translation>
-    </message>
-    <message>
         <source>%1, at nearly the same time per step</source>
         <translation>%1, bei fast gleicher Zeit pro Schritt</translation>
     </message>
@@ -1331,10 +1319,6 @@
     <message>
         <source>a step spends %1 on %2</source>
         <translation>ein Schritt braucht %1 für %2</translation>
-    </message>
-    <message>
-        <source>only the baseline spends time on %1</source>
-        <translation>nur die Basis braucht Zeit für %1</translation>
     </message>
     <message>
         <source>a step spends %1 less on %2</source>
@@ -1573,10 +1557,6 @@
         <translation>Kommunikation verlängert einen Schritt bei beiden um weniger als 2 %</translation>
     </message>
     <message>
-        <source>stragglers hide a part of the difference</source>
-        <translation>Straggler verdecken einen Teil des Unterschieds</translation>
-    </message>
-    <message>
         <source>less time goes to %1</source>
         <translation>weniger Zeit entfällt auf %1</translation>
     </message>
@@ -1627,6 +1607,58 @@
     <message>
         <source>the latency passes while the links are busy anyway</source>
         <translation>die Latenz verstreicht, während die Links ohnehin belegt sind</translation>
+    </message>
+    <message>
+        <source>some of that passes while stragglers still compute</source>
+        <translation>ein Teil davon verstreicht, während Straggler noch rechnen</translation>
+    </message>
+    <message>
+        <source>%1 of that passes while stragglers still compute</source>
+        <translation>%1 davon verstreichen, während Straggler noch rechnen</translation>
+    </message>
+    <message>
+        <source>%1 less, above all on %2</source>
+        <translation>%1 weniger, vor allem für %2</translation>
+    </message>
+    <message>
+        <source>%1 more, above all on %2</source>
+        <translation>%1 mehr, vor allem für %2</translation>
+    </message>
+    <message>
+        <source>with fewer hops</source>
+        <translation>bei weniger Hops</translation>
+    </message>
+    <message>
+        <source>with more hops</source>
+        <translation>bei mehr Hops</translation>
+    </message>
+    <message>
+        <source>with less traffic on %1</source>
+        <translation>weil %1 weniger überträgt</translation>
+    </message>
+    <message>
+        <source>with more traffic on %1</source>
+        <translation>weil %1 mehr überträgt</translation>
+    </message>
+    <message>
+        <source>with less time on %1</source>
+        <translation>bei weniger Zeit für %1</translation>
+    </message>
+    <message>
+        <source>with more time on %1</source>
+        <translation>bei mehr Zeit für %1</translation>
+    </message>
+    <message>
+        <source>takes %1 instead of %2</source>
+        <translation>dauert %1 statt %2</translation>
+    </message>
+    <message>
+        <source>each takes %1 instead of %2</source>
+        <translation>jeder dauert %1 statt %2</translation>
+    </message>
+    <message>
+        <source>a step spends no time on %1</source>
+        <translation>ein Schritt braucht keine Zeit für %1</translation>
     </message>
 </context>
 <context>
@@ -1846,6 +1878,10 @@
     <message>
         <source>An epoch takes %1 instead of %2.</source>
         <translation>Eine Epoche dauert %1 statt %2.</translation>
+    </message>
+    <message>
+        <source>slow workers</source>
+        <translation>langsame Worker</translation>
     </message>
 </context>
 <context>
@@ -19037,6 +19073,10 @@ Kein einzelner Worker war Letzter.</translation>
         <source>Restarts and evaluation take further time.</source>
         <translation>Neustarts und Auswertung kosten weitere Zeit.</translation>
     </message>
+    <message>
+        <source>Recomputation costs %1 of %2 per step.</source>
+        <translation>Neuberechnung kostet %1 von %2 pro Schritt.</translation>
+    </message>
 </context>
 <context>
     <name>UnitText</name>
@@ -19354,8 +19394,8 @@ Kein einzelner Worker war Letzter.</translation>
         <translation>eine Latenz von %1</translation>
     </message>
     <message>
-        <source>Try %1 to see it win.</source>
-        <translation>Hier gewinnt es: %1.</translation>
+        <source>Try %1 for a clear win.</source>
+        <translation>Klar vorn mit: %1.</translation>
     </message>
 </context>
 <context>

@@ -49,11 +49,15 @@ ComparedSetup requestedSetup(const BaselineRequest& request, const Scenario& ran
 /// The baseline is simulated, so it is fair only to a run that the same simulation reproduces.
 bool isReproducedRun(const RunResult& result, const AnswerEstimator& estimate) {
     constexpr double maxDeviation = 0.02;
-    const std::optional<ModelInput> input = simulationInput(result.scenario);
+    Scenario unchanged = result.scenario;
+    unchanged.changes.clear();
+    const std::optional<ModelInput> input = simulationInput(unchanged);
     if (!input || result.run.hasShapedLinks())
         return false;
     if (PhaseList(result.scenario, result.changes).size() > 1)
         return true; // the verdict of each phase checks it
+    if (result.run.steps < result.run.stepsPerEpoch || isTimedPerStep(result.scenario))
+        return true; // its headline is the prediction
     const RunMetrics metrics = runMetrics(result);
     const double seconds
         = isTimedPerStep(result.scenario) ? metrics.stepSeconds : metrics.wholeEpochSeconds;

@@ -17,6 +17,7 @@
 
 #include <algorithm>
 #include <cmath>
+#include <set>
 
 namespace ringside {
 
@@ -46,7 +47,7 @@ public:
         const Reason& main = named.front();
         const ReasonWording wording = wordingOf(main);
         if (m_own.workPerStep() != m_baseline.workPerStep())
-            return withOtherSteps(named);
+            return withOtherSteps(explanation);
         const bool repeatsTime
             = wording.hasTime && isTimedPerStep(m_own.scenario) && named.size() == 1;
         if (!main.part || !explanation.isQuotable || repeatsTime)
@@ -116,13 +117,15 @@ private:
             : seconds < 0                  ? u'−' + durationText(-seconds)
                                            : durationText(seconds);
     }
-    static QString partName(StepPart part) {
-        return QStringList{CauseLabel::tr("waiting for slow workers"), CauseLabel::tr("slow links"),
-            CauseLabel::tr("packet loss"), CauseLabel::tr("jitter"), CauseLabel::tr("transfers"),
-            CauseLabel::tr("latency"), CauseLabel::tr("server updates"),
-            CauseLabel::tr("compression"), CauseLabel::tr("the pipeline bubble"),
-            CauseLabel::tr("waiting for the largest stage"), CauseLabel::tr("recomputation"),
-            CauseLabel::tr("computation")}
+    QString partName(StepPart part) const {
+        const bool waits = awaitedWorkers(m_own.scenario).value_or(2) > 1;
+        return QStringList{
+            waits ? CauseLabel::tr("waiting for slow workers") : CauseLabel::tr("slow workers"),
+            CauseLabel::tr("slow links"), CauseLabel::tr("packet loss"), CauseLabel::tr("jitter"),
+            CauseLabel::tr("transfers"), CauseLabel::tr("latency"),
+            CauseLabel::tr("server updates"), CauseLabel::tr("compression"),
+            CauseLabel::tr("the pipeline bubble"), CauseLabel::tr("waiting for the largest stage"),
+            CauseLabel::tr("recomputation"), CauseLabel::tr("computation")}
             .at(std::to_underlying(part));
     }
 
@@ -135,60 +138,71 @@ private:
         return second.mechanism == Mechanism::HiddenDelay && main.seconds * second.seconds < 0
             && main.part <= StepPart::Latency;
     }
-    static QString directionText(const Reason& main, const Reason& second) {
+    QString directionText(const Reason& main, const Reason& second) const {
         if (hides(main, second))
-            return tr("stragglers hide a part of the difference");
+            return tr("some of that passes while stragglers still compute");
         return (second.seconds < 0 ? tr("less time goes to %1") : tr("more time goes to %1"))
             .arg(partName(second.part.value_or(StepPart::Compute)));
     }
-    static QString hiddenText(const Reason& main, const Reason& second) {
-        if (!hides(main, second))
-            return {};
-        return (main.seconds < 0 ? tr("stragglers hid %1 anyway") : tr("stragglers hide %1"))
-            .arg(durationText(std::abs(second.seconds)));
-    }
-    static QString secondText(const Reason& main, const Reason& second) {
-        const QString hidden = hiddenText(main, second);
-        return !hidden.isEmpty()
-            ? hidden
-            : (second.seconds < 0 ? tr("%1 less goes to %2") : tr("%1 more goes to %2"))
-                  .arg(durationText(std::abs(second.seconds)),
-                      partName(second.part.value_or(StepPart::Compute)));
+    QString secondText(const Reason& main, const Reason& second) const {
+        const QString amount = durationText(std::abs(second.seconds));
+        if (hides(main, second))
+            return tr("%1 of that passes while stragglers still compute").arg(amount);
+        return (second.seconds < 0 ? tr("%1 less goes to %2") : tr("%1 more goes to %2"))
+            .arg(amount, partName(second.part.value_or(StepPart::Compute)));
     }
 
     /// Only the parts, for reasons that are too many or too long for their clauses.
     QString list(const std::vector<Reason>& named) const {
-        const auto amount = [&named](const Reason& reason) -> QString {
-            if (const QString hidden = hiddenText(named.front(), reason); !hidden.isEmpty())
-                return hidden;
+        const Reason &main = named.front(), &last = named.back();
+        const auto amount = [this](const Reason& reason) {
             return (reason.seconds < 0 ? tr("%1 less on %2") : tr("%1 more on %2"))
                 .arg(durationText(std::abs(reason.seconds)),
                     partName(reason.part.value_or(StepPart::Compute)));
         };
-        const auto spending = [this](const QString& amounts) {
-            return (
-                isTimedPerStep(m_own.scenario) ? tr("a step spends %1") : tr("an epoch spends %1"))
-                .arg(amounts);
-        };
-        QString text = amount(named.front());
-        for (const Reason& reason : std::span(named).subspan(1))
-            text = joined(text, amount(reason), named.front(), reason);
-        if (named.size() <= 2 || isShort(spending(text)))
-            return spending(text);
-        return tr("%1, among other changes").arg(list({named.front(), named.back()}));
+        QString text = amount(main);
+        if (named.size() > 2) {
+            double sum = 0;
+            for (const Reason& reason : named)
+                sum += reason.seconds * main.seconds > 0 ? std::abs(reason.seconds) : 0;
+            text = (main.seconds < 0 ? tr("%1 less, above all on %2")
+                                     : tr("%1 more, above all on %2"))
+                       .arg(durationText(sum), partName(main.part.value_or(StepPart::Compute)));
+        }
+        if (named.size() == 2 || last.seconds * main.seconds < 0)
+            text = joined(
+                text, hides(main, last) ? secondText(main, last) : amount(last), main, last);
+        return (isTimedPerStep(m_own.scenario) ? tr("a step spends %1") : tr("an epoch spends %1"))
+            .arg(text);
     }
 
-    QString withOtherSteps(const std::vector<Reason>& named) const {
-        const Reason &first = named.front(), &last = named.back();
-        if (named.size() == 1)
-            return first.mechanism == Mechanism::Steps
-                ? tr("%1, at nearly the same time per step").arg(wordingOf(first).clause)
-                : wordingOf(first).clause;
-        const QString text = joined(wordingOf(first).clause, wordingOf(last).clause, first, last);
-        const auto brief = [this](const Reason& reason) {
-            return (reason.part ? partTime(*reason.part) : wordingOf(reason)).clause;
-        };
-        return isShort(text) ? text : joined(brief(first), brief(last), first, last);
+    /// What lengthens or shortens a step, in a few words.
+    QString stepChange(const Reason& reason) const {
+        const bool saves = reason.seconds < 0;
+        if (reason.mechanism == Mechanism::Hops)
+            return saves ? tr("with fewer hops") : tr("with more hops");
+        if (reason.mechanism == Mechanism::LinkBytes)
+            return (saves ? tr("with less traffic on %1") : tr("with more traffic on %1"))
+                .arg(linkName(saves ? m_baseline : m_own));
+        return (saves ? tr("with less time on %1") : tr("with more time on %1"))
+            .arg(partName(reason.part.value_or(StepPart::Compute)));
+    }
+
+    /// Both factors of the headline, so that the reader can multiply them.
+    QString withOtherSteps(const Explanation& explanation) const {
+        const Reason &count = explanation.named.front(), &change = explanation.named.back();
+        const QString steps = wordingOf(count).clause;
+        if (!change.part)
+            return count.mechanism == Mechanism::Steps
+                ? tr("%1, at nearly the same time per step").arg(steps)
+                : steps;
+        const QString text = joined(steps,
+            (isTimedPerStep(m_own.scenario) ? tr("takes %1 instead of %2")
+                                            : tr("each takes %1 instead of %2"))
+                .arg(durationText(m_own.seconds), durationText(m_baseline.seconds)),
+            count, change);
+        const QString whole = QStringLiteral("%1, %2").arg(text, stepChange(change));
+        return isShort(whole) ? whole : text;
     }
 
     ReasonWording partTime(StepPart part) const {
@@ -199,8 +213,8 @@ private:
         if (isNegligible(other, m_baseline) && own > 0)
             clause = tr("a step spends %1 on %2").arg(ours, partName(part));
         else if (isNegligible(own, m_own) && other > 0)
-            clause = tr("only the baseline spends time on %1").arg(partName(part));
-        else if (std::min(own, other) < 0)
+            clause = tr("a step spends no time on %1").arg(partName(part));
+        else if (std::min(own, other) < 0 || ours == theirs)
             clause = (own < other ? tr("a step spends %1 less on %2")
                                   : tr("a step spends %1 more on %2"))
                          .arg(durationText(std::abs(own - other)), partName(part));
@@ -209,10 +223,11 @@ private:
     }
 
     QString slowest() const {
-        const std::vector<Rank> own = slowerWorkers(m_own.scenario);
-        const Scenario& scenario = (own.empty() ? m_baseline : m_own).scenario;
-        const std::vector<Rank> slower = slowerWorkers(scenario);
-        return slower.size() == 1 ? shortName(slower.front(), scenario.cluster.workers)
+        std::set<Rank> slower;
+        for (const StepBreakdown* side : {&m_own, &m_baseline})
+            for (const Rank worker : slowerWorkers(side->scenario))
+                slower.insert(worker);
+        return slower.size() == 1 ? shortName(*slower.begin(), *slower.begin() + 1)
                                   : tr("the slowest worker");
     }
 

@@ -304,6 +304,11 @@ void setCause(SetupAnswer& answer, const AnswerFacts& facts) {
                   .trimmed();
     } else if (own) {
         answer.reasons = {{.part = largestCost(own->parts)}};
+        if (answer.mainReason().part
+            == StepPart::Recomputation) // a verdict counts it as computation
+            answer.cause = HeadlineText::tr("Recomputation costs %1 of %2 per step.")
+                               .arg(durationText(own->parts[StepPart::Recomputation]),
+                                   durationText(own->seconds));
     }
     if (answer.own.isReproduced && !answer.isReproduced())
         answer.note = sentencesOf({answer.note,

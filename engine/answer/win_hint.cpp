@@ -279,7 +279,7 @@ WinHint winHint(const ComparedSetup& setup, const AnswerEstimator& estimate) {
             && !winsOnlyThroughBuckets(advantage->condition, changed, estimate)
             && !losesToOverlap(changed, estimate)) {
             hint.offer
-                = {WinHintText::tr("Try %1 to see it win.").arg(change.text), std::move(changed)};
+                = {WinHintText::tr("Try %1 for a clear win.").arg(change.text), std::move(changed)};
             break;
         }
     }

@@ -11,6 +11,7 @@
 
 #include <algorithm>
 #include <cmath>
+#include <functional>
 
 namespace ringside {
 
@@ -55,7 +56,7 @@ struct Sides {
     }
     template <typename Property>
     bool agree(Property valueOf) const {
-        return valueOf(cheap) == valueOf(costly);
+        return std::invoke(valueOf, cheap) == std::invoke(valueOf, costly);
     }
     bool haveSameKind() const { return settingsOf(cheap).kind == settingsOf(costly).kind; }
     bool haveSameSlowWorkers() const {
@@ -155,7 +156,12 @@ std::vector<MechanismRule> linkRules() {
                     - tensorAllreduceSeconds(sides.cheap.scenario));
             }},
         {CrossingRacks, {Transfer, Latency}, MoreCosts,
-            [](Side side) { return usesUplinks(side.scenario) ? 1.0 : 0.0; }},
+            [](Side side) { return usesUplinks(side.scenario) ? 1.0 : 0.0; },
+            [](const Sides& sides) {
+                const ClusterSettings& inner = sides.cheap.scenario.cluster;
+                return sides.part == Latency ? latencyOf(sides.costly) > inner.latencyS
+                                             : bandwidthOf(sides.costly) < inner.bandwidthBitsPerS;
+            }},
         {Bandwidth, {Transfer}, MoreSaves, bandwidthOf,
             [](const Sides& sides) {
                 return sides.agree(settingsOf)
@@ -199,7 +205,8 @@ std::vector<MechanismRule> computeRules() {
     };
     return {
         {WorkerBatch, {part}, MoreCosts,
-            [](Side side) { return side.workPerStep() / side.scenario.cluster.workers; }},
+            [](Side side) { return side.workPerStep() / side.scenario.cluster.workers; },
+            [](const Sides& sides) { return sides.agree(&StepBreakdown::workPerStep); }},
         {MatrixSize, {part}, MoreSaves,
             [](Side side) {
                 return 1.0 * microbatchSizeOf(side.scenario) / gridOf(side.scenario).tensorRanks;
@@ -324,6 +331,8 @@ Reason reasonForPart(StepPart part, const StepBreakdown& own, const StepBreakdow
 
 std::optional<Reason> reasonForTie(
     const StepBreakdown& own, const StepBreakdown& baseline, double difference) {
+    if (haveSameSettings(own.scenario, baseline.scenario))
+        return std::nullopt;
     for (const TieRule& rule : tieRules())
         if (difference < rule.maxDifference
             && (rule.holds({own, baseline, StepPart::Transfer})

@@ -59,13 +59,9 @@ void nameSteps(Explanation& found, const StepBreakdown& own, const StepBreakdown
         if (stepChanges && reason.part && (reason.seconds > 0) == (own.seconds > baseline.seconds)
             && (!largest || magnitudeOf(reason) > magnitudeOf(*largest)))
             largest = &reason;
-    for (const Reason& reason : found.reasons)
-        if (reason.mechanism == Mechanism::StepsOfSameComputation) {
-            found.named = {reason};
-            break;
-        } else if (!reason.part || &reason == largest) {
-            found.named.push_back(reason);
-        }
+    found.named = {*std::ranges::find(found.reasons, std::optional<StepPart>(), &Reason::part)};
+    if (largest && found.named.front().mechanism == Mechanism::Steps)
+        found.named.push_back(*largest);
     found.isQuotable = false;
 }
 
@@ -100,8 +96,10 @@ std::optional<Reason> savedMemory(const Scenario& own, const Scenario& baseline,
         return std::nullopt;
     const Reason memory{
         Mechanism::Memory, {}, peakWorkerMemory(baseline).total(), peakWorkerMemory(own).total()};
-    return std::abs(memory.own / memory.baseline - 1) > minChange ? std::optional(memory)
-                                                                  : std::nullopt;
+    const bool losesBoth = memory.own > memory.baseline && ratio > 1;
+    return std::abs(memory.own / memory.baseline - 1) > minChange && !losesBoth
+        ? std::optional(memory)
+        : std::nullopt;
 }
 
 } // namespace
@@ -130,8 +128,11 @@ Explanation explain(const StepBreakdown& own, const StepBreakdown& baseline) {
         found.named = {stepTime};
     else
         nameLargest(found, difference);
+    const Reason main = ownSteps != steps && found.named.front().seconds * difference < 0
+        ? found.named.back()
+        : found.named.front();
     found.deciding = savedMemory(own.scenario, baseline.scenario, ownTime / time)
-                         .value_or(fraction < minDifference ? stepTime : found.named.front());
+                         .value_or(fraction < minDifference ? stepTime : main);
     return found;
 }
 

@@ -143,8 +143,8 @@ StepCounts stepCounts(const Scenario& scenario) {
     MessageCounter counter(scenario);
     Simulation(plain, planOf(plain, steps * globalBatch(plain), 0), nullptr, counter).run();
     StepCounts counts = counter.perStep(static_cast<double>(steps));
-    if (!hasHops(scenario))
-        counts.hops = 0;
+    const auto perExchange = static_cast<double>(period); // a last round may add a few
+    counts.hops = hasHops(scenario) ? std::round(counts.hops * perExchange) / perExchange : 0;
     return counts;
 }
 

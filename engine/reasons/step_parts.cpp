@@ -150,10 +150,11 @@ StepPart largestCost(const StepParts& parts) {
         if (parts[part] > parts.communication() / 2)
             link = part;
     using Cost = std::pair<StepPart, double>;
-    const std::array<Cost, 6> costs{{{Compute, notableShare * parts.sum()},
+    const std::array<Cost, 7> costs{{{Compute, notableShare * parts.sum()},
         {Stragglers, parts[Stragglers]}, {link, parts.communication()},
         {parts[UnevenSplit] > parts[Bubble] ? UnevenSplit : Bubble, parts.idleStages()},
-        {Update, parts[Update]}, {Compression, parts[Compression]}}};
+        {Update, parts[Update]}, {Compression, parts[Compression]},
+        {Recomputation, parts[Recomputation]}}};
     return std::ranges::max(costs, {}, &Cost::second).first;
 }
 

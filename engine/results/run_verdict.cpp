@@ -556,7 +556,8 @@ void RunVerdict::takeCosts(const Scenario& scenario, const StepParts& parts, dou
             {Kind::Communication, communication, LinkCause::Latency},
             {Kind::ServerUpdates, parts[StepPart::Update], {}},
             {Kind::Compression, parts[StepPart::Compression], {}},
-            {Kind::Bubble, parts.idleStages(), {}}, {Kind::Bubble, parts.idleStages(), {}}, {},
+            {Kind::Bubble, parts.idleStages(), {}}, {Kind::Bubble, parts.idleStages(), {}},
+            {Kind::Computation, parts.sum(StepPart::Recomputation), {}},
             {Kind::Computation, parts.sum(StepPart::Recomputation), {}}}};
     std::tie(kind, costSeconds, linkCause) = costs.at(std::to_underlying(largestCost(parts)));
     costSeconds *= steps;

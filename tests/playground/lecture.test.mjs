@@ -419,7 +419,7 @@ test('a technique that does not win offers a setup in which it does', async () =
   tab = await Tab.open(browser, '', laptop);
   await tab.waitForText('#headline', '1.35 s per epoch');
   await pick('#control-architecture', 'Recursive');
-  await tab.waitForText('#summary', 'Try a latency of 5 ms with 8 workers.');
+  await tab.waitForText('#summary', 'Try a latency of 5 ms with 8 workers for a clear win.');
   await tab.page.click('#offer');
   await tab.waitForText('#headline', '1.19 s per epoch: 2.0× as fast as Ring');
   await tab.waitForText('#summary', '3 hops instead of 14');

@@ -135,6 +135,13 @@ class Results(Case):
         self.assertTrue(last_amount(1, 4))
         self.assertEqual(last_amount(2, 1), [])  # the server's queue hides that straggler
 
+    def test_a_cause_names_only_what_differs(self):
+        self.cli("simulate first-run --set epochs=2 --set workers=8 -o flat.ringside")
+        self.cli("simulate two-racks --set epochs=2 -o racks.ringside")  # its uplinks are as fast, and its model larger
+        self.assertIn("verdict: No part of a step changes", self.cli("compare flat.ringside flat.ringside").stdout)
+        self.assertIn("verdict: A rack's uplink carries", self.cli("compare flat.ringside racks.ringside").stdout)
+        self.assertIn("verdict: Recomputation costs", self.cli("simulate llama-3-8b --set workers=8 --set recompute=full").stdout)
+
     def test_a_short_run_has_the_headline_of_its_prediction(self):
         results = [re.search("result: (.*)", self.cli(f"simulate bert-large --architecture ring --set workers=16 {STRAGGLER} "
                                                       f"--set steps={steps}").stdout)[1] for steps in (2, 20)]

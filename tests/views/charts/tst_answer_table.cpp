@@ -173,7 +173,7 @@ public:
                 "8 workers > 100 Mbit/s, 5 ms > overlap within a step > no overlap",
                 "Parameter server > 4 servers > Ring allreduce",
                 "Parameter server > 4 servers > Ring allreduce > Parameter server",
-                "ResNet-50 > workers=32 & batch=256",
+                "ResNet-50 > workers=32 & batch=256", "2 racks, 10 Mbit/s > 100 Mbit/s, 100 µs",
                 "2 racks, 10 Mbit/s > cluster.between_racks.latency_s=100ms",
                 "GPT-2 124M > workers=4 & accumulation_steps=10"})
             addPath(path);

@@ -166,8 +166,8 @@ private slots:
         const ComparedSetup before = edits().current();
         for (const Tab tab : {Tab::WhatIf, Tab::Run}) {
             select(tab);
-            QTRY_VERIFY(
-                (click("Try a latency of 5 ms with 8 workers."), scenario().cluster.workers == 8));
+            QTRY_VERIFY((click("Try a latency of 5 ms with 8 workers for a clear win."),
+                scenario().cluster.workers == 8));
             QCOMPARE(scenario().cluster.latencyS, 5e-3);
             QTRY_VERIFY(find<StatusStrip>().sentence().contains("as fast as Ring"));
             trigger("undo");
