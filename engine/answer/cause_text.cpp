@@ -5,6 +5,7 @@
 #include "engine/scenario/cluster/stragglers.h"
 #include "engine/scenario/equivalence.h"
 #include "engine/scenario/presets/cluster_links.h"
+#include "engine/scenario/workload.h"
 #include "engine/setup/layout_table.h"
 #include "engine/setup/workload_view.h"
 #include "engine/words/catalog_words.h"
@@ -387,9 +388,9 @@ private:
     ReasonWording memory(const Reason& reason) const {
         const Scenario& scenario = m_own.scenario;
         return {{},
-            {scenario.model.transformer              ? CauseLabel::tr("Memory per GPU")
-                    : scenario.cluster.gradientBytes ? CauseLabel::tr("Model state per worker")
-                                                     : CauseLabel::tr("Memory per worker"),
+            {supports(scenario, Capability::GpuCosts) ? CauseLabel::tr("Memory per GPU")
+                    : scenario.cluster.gradientBytes  ? CauseLabel::tr("Model state per worker")
+                                                      : CauseLabel::tr("Memory per worker"),
                 memoryAmountText(m_baseline.scenario, reason.baseline),
                 memoryAmountText(scenario, reason.own), true}};
     }
@@ -473,7 +474,7 @@ private:
         case Mechanism::HopLatency:
             return hopLatency(reason);
         case Mechanism::WorkerBatch:
-            return m_own.scenario.model.transformer
+            return supports(m_own.scenario, Capability::GpuCosts)
                 ? counted(tr("a GPU has %1 tokens per step instead of %2"),
                       CauseLabel::tr("Tokens per GPU and step"))
                 : counted(tr("a worker has %1 samples per step instead of %2"),

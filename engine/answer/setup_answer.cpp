@@ -310,10 +310,12 @@ void setCause(SetupAnswer& answer, const AnswerFacts& facts) {
                                .arg(durationText(own->parts[StepPart::Recomputation]),
                                    durationText(own->seconds));
     }
-    if (answer.own.isReproduced && !answer.isReproduced())
-        answer.note = sentencesOf({answer.note,
-            HeadlineText::tr("The current simulation does not reproduce the baseline's recorded "
-                             "time; run the pair again to get the cause of the difference.")});
+    if (answer.own.isReproduced && !answer.isReproduced()) {
+        answer.details = sentencesOf({answer.cause, answer.details});
+        answer.cause
+            = HeadlineText::tr("The current simulation does not reproduce the baseline's recorded "
+                               "time; run the pair again to get the cause of the difference.");
+    }
 }
 
 } // namespace

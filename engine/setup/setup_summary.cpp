@@ -83,8 +83,19 @@ QString computeText(const Scenario& scenario) {
                                                  : SetupSummaryText::tr("varying compute times");
 }
 
+/// The list of networks shows the links between nodes.
+bool isWithinNode(const std::string& path, const Scenario& scenario) {
+    return scenario.cluster.gpusPerNode && !scriptOf(scenario)
+        && (path.starts_with("cluster.bandwidth") || path.starts_with("cluster.latency"));
+}
+
 /// Settings that another fact or a list of the bar shows, or that change no time.
-bool isShownElsewhere(const std::string& path, const std::vector<ArchitectureOption>& options) {
+bool isShownElsewhere(const std::string& path, const Scenario& scenario,
+    const std::vector<ArchitectureOption>& options) {
+    if (isWithinNode(path, scenario))
+        return false;
+    if (path == "training.recompute" || path == "cluster.gpus_per_node")
+        return scenario.model.transformer.has_value() == (path == "training.recompute");
     constexpr std::array prefixes{"seed", "model.layers", "model.init", "model.loss",
         "cluster.workers", "cluster.emulate", "cluster.bandwidth", "cluster.latency",
         "cluster.gradient_bytes", "cluster.racks", "cluster.gpu", "cluster.between_racks.bandwidth",
@@ -92,7 +103,7 @@ bool isShownElsewhere(const std::string& path, const std::vector<ArchitectureOpt
         "cluster.machines", "cluster.allreduce", "training.batch", "training.accumulation",
         "training.epoch", "training.steps", "training.learning_rate", "architecture.kind",
         "architecture.on_death", "architecture.data_parallel", "architecture.tensor_parallel",
-        "model.transformer", "training.recompute", "training.precision"};
+        "model.transformer", "training.precision"};
     return (path.starts_with("data.") && path != "data.deal")
         || std::ranges::count(options, path, &ArchitectureOption::path) > 0
         || std::ranges::any_of(
@@ -104,9 +115,9 @@ bool isTuning(const std::string& path, const Scenario& scenario) {
     constexpr std::array prefixes{"cluster.segment", "architecture.quota", "architecture.units",
         "architecture.bucket", "architecture.piece", "architecture.layer_times",
         "architecture.policies", "architecture.activation_window"};
-    return scenario.model.transformer || std::ranges::any_of(prefixes, [&](const char* start) {
-        return path.starts_with(start);
-    });
+    return scenario.model.transformer || isWithinNode(path, scenario)
+        || std::ranges::any_of(
+            prefixes, [&](const char* start) { return path.starts_with(start); });
 }
 
 /// What the user gets by choosing the scenario's model and architecture.
@@ -114,9 +125,10 @@ Scenario chosenScenario(const Scenario& scenario) {
     const std::optional<TransformerSettings>& model = scenario.model.transformer;
     const TransformerPreset* transformer = model ? transformerPresetOf(*model) : nullptr;
     const WorkloadPreset* workload = workloadPresetOf(scenario);
-    Scenario chosen = transformer ? transformerScenario(*transformer)
-        : workload                ? workloadScenario(*workload)
-                                  : scenarioFromJson(builtInScenarios().front().text);
+    const Scenario chosen = model
+        ? transformerScenario(transformer ? *transformer : transformerPresets().back())
+        : workload ? workloadScenario(*workload)
+                   : scenarioFromJson(builtInScenarios().front().text);
     return ScenarioRequest(chosen).withArchitecture(scenario.architecture.kind).adapted().scenario;
 }
 
@@ -129,12 +141,14 @@ QStringList otherSettingTexts(const Scenario& scenario) {
             return field.valueText(scenario) == field.valueText(other);
         };
         return (isTuning(field.path(), scenario) && equals(chosen))
-            || (equals(defaults) && !scenario.model.transformer);
+            || (equals(defaults) && !scenario.model.transformer
+                && !isWithinNode(field.path(), scenario));
     };
     QStringList texts;
     for (const ScenarioField& field : scenarioFields()) {
         if (!field.setting.value || field.setting.effect == Effect::Neither
-            || isShownElsewhere(field.path(), options) || !field.isFor(scenario) || isUsual(field))
+            || isShownElsewhere(field.path(), scenario, options) || !field.isFor(scenario)
+            || isUsual(field))
             continue;
         texts << (field.setting.type == SettingType::List
                 ? field.labelText()

@@ -94,12 +94,12 @@ class OpenedRuns(unittest.TestCase):
 
     def test_a_baseline_keeps_its_stored_time(self) -> None:
         run = self.record("ps", *SHORT, "--architecture", "ps")
-        self.assertIn("gradients per step", inspect(run)["answer"]["cause"])
+        self.assertIn("server's link:", inspect(run)["answer"]["cause"])
         sql(run, "UPDATE baseline SET time_s = 1")
         result = inspect(run)
         self.assertAlmostEqual(result["answer"]["factor"], result["whole_epoch_s"])
         self.assertTrue(result["answer"]["cause"].startswith(BASELINE_NOT_REPRODUCED))
-        self.assertNotIn("gradients per step", result["answer"]["cause"])
+        self.assertNotIn("server's link:", result["answer"]["cause"])
         self.assertEqual(result["verdict"]["kind"], "communication")
 
     def test_compare_and_explain_simulate_no_cause(self) -> None:

@@ -343,8 +343,13 @@ private slots:
             COMPARE_WITHIN(
                 *verdict.stragglerSeconds, seconds - secondsForAllSamples(equal), 0.01 * seconds);
         if (verdict.kind == VerdictKind::Communication)
-            COMPARE_WITHIN(verdict.costSeconds,
-                seconds - secondsForAllSamples(onInstantLinks(scenario)), 0.01 * seconds);
+            COMPARE_WITHIN(verdict.costSeconds, // stragglers are removed first
+                secondsForAllSamples(equal) - secondsForAllSamples(onInstantLinks(equal)),
+                0.01 * seconds);
+        if (verdict.kind == VerdictKind::Communication)
+            COMPARE_WITHIN(verdict.communicationShare.value_or(0) * seconds,
+                std::max(0.0, seconds - secondsForAllSamples(onInstantLinks(scenario))),
+                0.01 * seconds);
         if (verdict.kind == VerdictKind::EagerSaving) {
             scenario.architecture = {};
             COMPARE_WITHIN(

@@ -69,7 +69,7 @@ class PanelExports(Case):
         for schedule in "gpipe", "1f1b":
             self.cli(f"simulate pipeline --set schedule={schedule} --set steps=3 -o {schedule}.ringside")
         pair = "gpipe.ringside 1f1b.ringside --presented"
-        self.assertRegex(self.slides(pair)[0].partition("instead of")[2], "GPipe.*1F1B")
+        self.assertRegex(self.slides(pair)[0].partition("costing")[2], "GPipe.*1F1B")
         self.assertRegex(self.slides(f"{pair} --names Before,After")[0], "Before.*After")
         self.cli("simulate gpipe.ringside --set batch=400 -o larger.ringside")
         self.assertIn("Throughput", self.slides("gpipe.ringside larger.ringside --presented")[-1])

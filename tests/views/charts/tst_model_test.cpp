@@ -112,12 +112,12 @@ private slots:
         SetupAnswer answer = modelTestAnswer(points);
         QCOMPARE(answer.lead, "Model error: median 3 %, worst 10 %. The predicted order held");
         QVERIFY(answer.cause.startsWith("Worst: Server with 4 workers took 10 % less time."));
-        QVERIFY(answer.cause.contains("2 of 2 pairs"));
+        QVERIFY(answer.details.contains("2 of 2 pairs"));
         points[2].measuredSeconds = 1.01;
         answer = modelTestAnswer(points);
         QVERIFY(answer.lead.endsWith("order failed"));
         QVERIFY(answer.cause.contains("Server beat Ring"));
-        QVERIFY(answer.cause.contains("1 of 2 pairs"));
+        QVERIFY(answer.details.contains("1 of 2 pairs"));
         points[2].whyLeftOut = "it hung";
         answer = modelTestAnswer(points);
         QCOMPARE(answer.lead, "Model error: median 2 %, worst 4 %");

@@ -83,7 +83,7 @@ private slots:
         const SetupAnswer fits = answerAfter(ring, ring.withArchitecture(Kind::Sharded));
         QVERIFY2(fits.headline().startsWith("Fits: 43.6 GiB of 80 GiB"), qPrintable(fits.lead));
         QVERIFY(!fits.factor);
-        QVERIFY(answerAfter(sharded, sharded.withWorkers(4)).cause.contains("Memory is tight"));
+        QVERIFY(answerAfter(sharded, sharded.withWorkers(4)).note.contains("Memory is tight"));
     }
 
     void bothSidesOverlapOrNeitherDoes() {
@@ -228,7 +228,7 @@ private slots:
             = afterChoice(ComparedSetup(tensor), tensor.withArchitecture(Kind::Pipeline));
         for (const double seconds : {4.2, 5.0})
             QCOMPARE(makeAnswer({setup.scenario, setup.baseline, {}, {4.0}, {seconds}})
-                         .cause.contains("within the estimate's error"),
+                         .note.contains("within the estimate's error"),
                 seconds == 4.2);
     }
 

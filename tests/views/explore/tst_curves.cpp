@@ -39,7 +39,7 @@ QString conclusionFor(const WhatIfQuestion& question) {
     const WhatIfCurves cursor = curvesAtCursor(question, Effort::Standard);
     const SetupAnswer answer = whatIfAnswer(cursor);
     return QStringList{
-        answer.headline() + '.', answer.cause, nearestFindingText(curves, cursor.own)}
+        answer.headline() + '.', answer.explanation(), nearestFindingText(curves, cursor.own)}
         .join(' ')
         .simplified();
 }

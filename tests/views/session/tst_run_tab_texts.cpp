@@ -267,10 +267,16 @@ private slots:
         const QString status = tab.status.sentence();
         const RunResult result
             = resultFromRecord(tab.folder.filePath("run.ringside").toStdString(), stepEstimator());
-        QCOMPARE(status,
-            durationText(runMetrics(result).wholeEpochSeconds) + " per epoch. "
-                + QString::fromStdString(verdictText(result.verdict.value_or(RunVerdict())))
-                    .replace(" us", " µs"));
+        QVERIFY(
+            status.startsWith(durationText(runMetrics(result).wholeEpochSeconds) + " per epoch. "));
+        // The file's verdict starts from the formula where that holds, which has less start-up.
+        const RunVerdict verdict = result.verdict.value_or(RunVerdict());
+        const double cost = verdict.kind == RunVerdict::Kind::EagerSaving ? verdict.remainingSeconds
+                                                                          : verdict.costSeconds;
+        const QString stated
+            = QRegularExpression("(?:costs?|takes) ([\\d.]+) ms").match(status).captured(1);
+        QVERIFY2(std::abs(stated.toDouble() / 1000 - cost) < 0.005 * verdict.totalSeconds,
+            qPrintable(status));
         verifyChart(tab, chart, straggler);
         verifyEpochs(tab);
         verifyCalculation(tab, result);

@@ -142,7 +142,7 @@ private slots:
                         continue;
                     ++changes;
                     if (textsOfBar(edited) == textsOfBar(start))
-                        hidden << textsOfBar(start).join(", ") + ": " + setting;
+                        hidden << textsOfBar(start).first() + ": " + setting;
                 } catch (const Error&) {
                     continue; // it does not apply to this start
                 }

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The geometry of every architecture's animation, and what its scenes claim about a run.
+#include "engine/answer/simulated_result.h"
 #include "engine/catalog/catalog.h"
 #include "engine/scenario/schema/scenario_json.h"
 #include "tests/support/adapted.h"
@@ -405,7 +406,7 @@ private slots:
             const RecordedStep step(scenario);
             const StageScene scene = step.scene();
             for (const Time t : {step.slice.round.begin, step.slice.round.end})
-                QCOMPARE(rowTexts(scene, 3, t).join("").remove("idle"),
+                QCOMPARE(rowTexts(scene, 3, t).join("").remove("bubble"),
                     gpipe ? "123412340" : "112233440");
             QCOMPARE(rowTexts(scene, 3, step.slice.memory[3][6].at).last(), gpipe ? "4" : "1");
         }
@@ -418,7 +419,14 @@ private slots:
             scenario.cluster.bandwidthBitsPerS = 1e10;
             scenario.cluster.latencyS = latency;
             const RecordedStep step(scenario);
-            QCOMPARE(rowTexts(step.scene(), 3, step.slice.round.begin).first(), label);
+            const SceneContext context{
+                .reason = makeAnswer(
+                    simulatedFacts(ComparedSetup(ScenarioRequest::exactly(scenario), {}), false))
+                    .mainReason()};
+            const StageScene scene
+                = sceneOf({step.input().scenario, step.slice, step.input().index, context},
+                    {0, 0, 1400, 500}, 14);
+            QCOMPARE(rowTexts(scene, 3, step.slice.round.begin).first(), label);
         }
     }
 

@@ -165,7 +165,7 @@ private slots:
 
     void detailsMovesNoOtherPanel() {
         openEagerRun();
-        QTRY_VERIFY(find<Headline>()->text().contains("saves"));
+        QTRY_VERIFY(find<Headline>()->text().contains(" costs "));
         const auto places = [this] {
             waitForLayout(100);
             QList<QRect> rects;
@@ -237,7 +237,7 @@ private slots:
         for (const bool presenting : {false, true}) {
             m_window->part<Presentation>().set(presenting);
             // The verdict makes the headline taller, and each nested layout takes one more pass.
-            QTRY_VERIFY(find<Headline>()->text().contains("saves"));
+            QTRY_VERIFY(find<Headline>()->text().contains(" costs "));
             waitForLayout(100);
             for (QWidget* panel : presenting ? QWidgetList{panels()[0], panels()[2]} : panels()) {
                 const QSize before = panel->size();
