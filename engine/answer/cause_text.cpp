@@ -82,11 +82,12 @@ public:
         }
         if (parts.isEmpty() && m_own.workPerStep() == m_baseline.workPerStep())
             return {};
-        QStringList sentences{CauseLabel::tr("In all, a global batch takes %1 instead of %2.")
-                .arg(durationText(m_own.seconds), durationText(m_baseline.seconds))};
+        QStringList sentences;
         if (!parts.isEmpty())
-            sentences.prepend(CauseLabel::tr("Against the baseline, a step spends %1.")
-                    .arg(parts.join(QStringLiteral("; "))));
+            sentences << CauseLabel::tr("Against the baseline, a step spends %1.")
+                             .arg(parts.join(QStringLiteral("; ")));
+        sentences << CauseLabel::tr("In all, a global batch takes %1 instead of %2.")
+                         .arg(durationText(m_own.seconds), durationText(m_baseline.seconds));
         const auto total = [](const StepBreakdown& side, const StepBreakdown& other) {
             const double steps = stepsInPeriod(side, other);
             return isTimedPerStep(side.scenario)
@@ -395,13 +396,15 @@ private:
                 memoryAmountText(scenario, reason.own), true}};
     }
 
-    /// The table of wordings.
+    static ReasonWording counted(
+        const Reason& reason, const QString& clause, const QString& label) {
+        const QString own = threeDigits(reason.own), other = threeDigits(reason.baseline);
+        return {clause.arg(own, other), {label, other, own}};
+    }
+
+    /// The table of wordings, which the next four functions continue.
     ReasonWording wordingOf(const Reason& reason) const {
         const bool saves = reason.seconds < 0;
-        const auto counted = [&](const QString& clause, const QString& label) {
-            const QString own = threeDigits(reason.own), other = threeDigits(reason.baseline);
-            return ReasonWording{clause.arg(own, other), {label, other, own}};
-        };
         switch (reason.mechanism) {
         case Mechanism::PartTime:
             return partTime(reason.part.value_or(StepPart::Compute));
@@ -422,6 +425,14 @@ private:
                           : tr("slow workers finish fewer gradients")};
         case Mechanism::WaitForSlowest:
             return waitForSlowest(reason);
+        default:
+            return transferWording(reason);
+        }
+    }
+
+    ReasonWording transferWording(const Reason& reason) const {
+        const bool saves = reason.seconds < 0;
+        switch (reason.mechanism) {
         case Mechanism::Exchanges:
             return exchanges(reason);
         case Mechanism::TakingTurns:
@@ -437,7 +448,7 @@ private:
                 return {saves ? tr("no layer needs tensor allreduces")
                               : tr("every layer needs allreduces among its %1 GPUs")
                                     .arg(threeDigits(reason.own))};
-            return counted(tr("each layer's allreduces join %1 GPUs instead of %2"),
+            return counted(reason, tr("each layer's allreduces join %1 GPUs instead of %2"),
                 CauseLabel::tr("GPUs that share a layer"));
         case Mechanism::CrossingRacks:
             return {(saves ? tr("no message crosses the slower links between %1")
@@ -453,6 +464,14 @@ private:
                     .arg(timeOrZero(m_own.parts[StepPart::Transfer], m_own),
                         timeOrZero(m_baseline.parts[StepPart::Transfer], m_baseline)),
                 {}, true};
+        default:
+            return orderWording(reason);
+        }
+    }
+
+    ReasonWording orderWording(const Reason& reason) const {
+        const bool saves = reason.seconds < 0;
+        switch (reason.mechanism) {
         case Mechanism::Overlap:
             return {overlap(saves)};
         case Mechanism::EarlySending:
@@ -473,11 +492,19 @@ private:
             return hops(reason);
         case Mechanism::HopLatency:
             return hopLatency(reason);
+        default:
+            return computeWording(reason);
+        }
+    }
+
+    ReasonWording computeWording(const Reason& reason) const {
+        const bool saves = reason.seconds < 0;
+        switch (reason.mechanism) {
         case Mechanism::WorkerBatch:
             return supports(m_own.scenario, Capability::GpuCosts)
-                ? counted(tr("a GPU has %1 tokens per step instead of %2"),
+                ? counted(reason, tr("a GPU has %1 tokens per step instead of %2"),
                       CauseLabel::tr("Tokens per GPU and step"))
-                : counted(tr("a worker has %1 samples per step instead of %2"),
+                : counted(reason, tr("a worker has %1 samples per step instead of %2"),
                       CauseLabel::tr("Samples per worker and step"));
         case Mechanism::MatrixSize:
             return {saves ? tr("each GPU multiplies larger matrices, and more efficiently")
@@ -493,6 +520,13 @@ private:
         case Mechanism::Activations:
         case Mechanism::Memory:
             return memory(reason);
+        default:
+            return tieWording(reason);
+        }
+    }
+
+    ReasonWording tieWording(const Reason& reason) const {
+        switch (reason.mechanism) {
         case Mechanism::OnlyLearning:
             return {tr("this changes what is learned, not the messages or their timing")};
         case Mechanism::NobodyToSkip:
@@ -518,8 +552,9 @@ private:
                     : tr("less is sent, but the baseline hides its transfers behind computation")};
         case Mechanism::LittleCommunication:
             return {tr("communication adds under 2 % to a step in both")};
+        default:
+            return {};
         }
-        return {};
     }
 
     const StepBreakdown &m_own, &m_baseline;

@@ -174,6 +174,16 @@ std::vector<MechanismRule> linkRules() {
                 return sides.agree(bandwidthOf) && sides.cheap.counts.linkBytes > 0
                     && sides.isExplainedBy(8 * bytes / bandwidthOf(sides.cheap));
             }},
+    };
+}
+
+/// Of the order and the number of messages.
+std::vector<MechanismRule> messageRules() {
+    using enum Mechanism;
+    using enum Sense;
+    using StepPart::Latency;
+    using StepPart::Transfer;
+    return {
         {Overlap, {Transfer, Latency}, MoreSaves, overlapOf},
         {EarlySending, {Transfer, Latency}, MoreSaves,
             [](Side side) { return sendsEarly(side) ? 1.0 : 0.0; }},
@@ -317,7 +327,7 @@ std::optional<double> awaitedWorkers(const Scenario& scenario) {
 Reason reasonForPart(StepPart part, const StepBreakdown& own, const StepBreakdown& baseline) {
     const bool saves = own.parts[part] < baseline.parts[part];
     const Sides sides{saves ? own : baseline, saves ? baseline : own, part};
-    for (const auto& rules : {linkRules(), stragglerRules(), computeRules()})
+    for (const auto& rules : {linkRules(), messageRules(), stragglerRules(), computeRules()})
         for (const MechanismRule& rule : rules) {
             if (!std::ranges::contains(rule.parts, part))
                 continue;

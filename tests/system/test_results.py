@@ -140,11 +140,12 @@ class Results(Case):
         self.cli("simulate two-racks --set epochs=2 -o racks.ringside")  # its uplinks are as fast, and its model larger
         self.assertIn("verdict: No part of a step changes", self.cli("compare flat.ringside flat.ringside").stdout)
         self.assertIn("verdict: A rack's uplink carries", self.cli("compare flat.ringside racks.ringside").stdout)
-        self.assertIn("verdict: Recomputation costs", self.cli("simulate llama-3-8b --set workers=8 --set recompute=full").stdout)
+        recomputed = self.cli("simulate llama-3-8b --set workers=8 --set recompute=full").stdout
+        self.assertIn("verdict: Recomputation costs", recomputed)
 
     def test_a_short_run_has_the_headline_of_its_prediction(self):
-        results = [re.search("result: (.*)", self.cli(f"simulate bert-large --architecture ring --set workers=16 {STRAGGLER} "
-                                                      f"--set steps={steps}").stdout)[1] for steps in (2, 20)]
+        command = f"simulate bert-large --architecture ring --set workers=16 {STRAGGLER} --set steps="
+        results = [re.search("result: (.*)", self.cli(command + steps).stdout)[1] for steps in ("2", "20")]
         self.assertEqual(*results)
 
     def test_the_training_loss_is_drawn_only_at_the_ends_of_epochs(self):

@@ -378,7 +378,7 @@ private slots:
                 .toPlainText();
         };
         const QString ring = text();
-        QVERIFY(ring.indexOf("Corrected equation") > 0);
+        QVERIFY(ring.startsWith("Corrected equation"));
         QVERIFY(ring.indexOf("Corrected equation") < ring.indexOf("quoted second-hand"));
         QVERIFY(ring.contains("s/step \u2717") && ring.contains("10.5 s")); // Eq. 21 at w = 4
         scenario.architecture.overlap = Overlap::WithinStep;

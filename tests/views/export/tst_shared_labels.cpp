@@ -255,11 +255,11 @@ private slots:
         const ShownRun run(cluster(ArchitectureKind::EagerMajority));
         const PageRun page = run.page();
         const ComparedRun read = readComparedRun(page.file);
-        RunVerdict verdict = read.result.verdict.value_or(RunVerdict());
-        verdict.unit = RunVerdict::Unit::PerEpoch; // as the headline calls it
-        QCOMPARE(pageSentence(page, runAnswer(read)),
-            durationText(read.metrics().wholeEpochSeconds) + " per epoch. "
-                + verdictWords(verdict));
+        const SetupAnswer answer = runAnswer(read);
+        QVERIFY(
+            answer.cause.startsWith("The straggler costs ") && answer.details.contains("stale"));
+        QCOMPARE(pageSentence(page, answer),
+            durationText(read.metrics().wholeEpochSeconds) + " per epoch. " + answer.explanation());
     }
 
     void epochsMayDifferInLength() {
