@@ -1,2 +1,2 @@
-ringside_depends(engine/scenario engine/sim engine/strategies engine/theory engine/trace)
+ringside_depends(engine/scenario engine/sim engine/strategies engine/theory)
 ringside_room()

@@ -2,6 +2,7 @@
 #include "views/explore/curves_page.h"
 
 #include "engine/answer/simulated_result.h"
+#include "engine/scenario/workload.h"
 #include "engine/words/number_text.h"
 #include "views/advice/advice_panel.h"
 #include "views/charts/chart_run.h"
