@@ -64,14 +64,14 @@ for (const screen of [laptop, phone]) test(`the class tutorial answers its five 
   await pick('#control-architecture', 'Param');
   await tab.waitForText('#headline', '2.66 s');
   await drag('#control-workers', 7);
-  await answered('2.15 s per epoch: 1.2× as fast as with 4 workers (2.66 s)', 'carries 8 gradients');
+  await answered('2.15 s per epoch: 1.2× as fast as with 4 workers (2.66 s)', 'with more traffic on the server');
   await tab.waitForText('#said', '2.15 s');
-  assert.match(await label('#panel .drawing'), /The same samples, to scale: 2 steps against 1\. .*queue at a server/s);
+  assert.match(await label('#panel .drawing'), /The same samples, to scale: 2 steps against 1\. .*85\.9 ms/s);
   await press('#panel button');
   assert.match(await label('#panel .drawing'), /^Steps per epoch: 25 instead of 50\. Waited in 43\.\d s of training\. W0: 3\d\.\d s/);
   await press('#panel button');
   await pick('#control-architecture', 'Ring');
-  await answered('721 ms per epoch: 3.0× as fast', 'sends 1.75 gradients');
+  await answered('721 ms per epoch: 3.0× as fast', 'carries 92.8 kB per step');
   await press('#back');
   await press('#on');
   await tab.waitForText('.stage h2', 'Step 1');
@@ -82,7 +82,7 @@ for (const screen of [laptop, phone]) test(`the class tutorial answers its five 
   assert.match(await label('#curve'), /Workers: 8/);
   await press('#epochs-tab');
   await pick('#control-stragglers', 'one straggler × 4');
-  await answered('2.21 s per epoch: 3.1× as long as with no stragglers', 'wait for W3');
+  await answered('2.21 s per epoch: 3.1× as long as with no stragglers', 'Waiting for W3');
   await pick('#control-architecture', 'Eager');
   await answered('784 ms per epoch: 2.8× as fast as Ring (2.21 s)', 'are skipped');
   await tab.waitForText('#said', '784 ms');
