@@ -12,6 +12,7 @@
 #include "views/portable/scene/block_spans.h"
 #include "views/portable/scene/exchange_plan.h"
 #include "views/portable/stage/stage_captions.h"
+#include "views/stage/scene_painter.h"
 #include "views/stage/stage_painter.h"
 #include "views/theme/window_style.h"
 
@@ -563,4 +564,3 @@ private slots:
 
 QTEST_MAIN(ScenesTest)
 #include "tst_scenes.moc"
-#include "views/stage/scene_painter.h"
