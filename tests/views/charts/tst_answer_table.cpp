@@ -166,8 +166,8 @@ public:
                 "Parameter server > 2 racks, 10 Mbit/s > servers=4",
                 "GPT-2 124M > Pipeline parallelism > sequence=256 > GPipe",
                 "Pipeline parallelism > GPipe > 1F1B", "ResNet-50 > workers=4 > gradient_bits=16",
-                "ResNet-50 > one straggler × 4 > Parameter server > servers=8 > Asynchronous "
-                "parameter server",
+                ("ResNet-50 > one straggler × 4 > Parameter server > servers=8 > Asynchronous "
+                 "parameter server"),
                 "BERT-large > Fully sharded > Ring allreduce",
                 "2 racks, 10 Mbit/s > cluster.between_racks.latency_s=5ms",
                 "8 workers > 100 Mbit/s, 5 ms > overlap within a step > no overlap",
