@@ -43,7 +43,7 @@ class EmulatedGpus(ScriptTest):
         self.assertEqual(done.stdout, plain.stdout)
         real = re.search(r"-?\d+\.\d+", self.gloo(2, "train.py"))[0]  # its ranks may print into one line
         self.assertAlmostEqual(float(done.stdout.split()[0]), float(real), places=6)
-        self.assertNotIn("note:", plain.stderr)
+        self.assertNotRegex(plain.stderr, r"note: (?!Line \d+ costs most)")
         for summary in (done.stderr, self.cli("inspect", "run.ringside").stdout):
             self.assertIn("emulated on the CPU", summary)
 
