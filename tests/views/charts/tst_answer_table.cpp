@@ -281,6 +281,8 @@ QList<QRegularExpression> causePhrases() {
 /// Then they choose what its name adds.
 ScenarioRequest choiceOfBaseline(
     const TableLine& line, const ComparedSetup& setup, const Scenario& baseline) {
+    if (line.choice.contains(" & ")) // one edit of two settings
+        return line.before;
     if (baseline.cluster.workers != setup.scenario.cluster.workers)
         return setup.request.withWorkers(baseline.cluster.workers);
     if (setup.baseline && setup.baseline->name.endsWith(", 20 micro-batches")) {
