@@ -15,8 +15,8 @@ from xml.etree import ElementTree
 
 ROOT = Path(__file__).resolve().parents[2]
 PLAYER = [f"page/{name}.js" for name in
-          ("run", "clock", "pens", "symbols", "cards", "card_diagrams", "messages", "scene", "stage",
-           "timeline", "panel", "charts", "descriptions", "stage_card", "diagrams", "player", "controls")]
+          ("scene", "run", "clock", "pens", "timeline", "panel", "charts", "descriptions", "stage_card",
+           "diagrams", "player", "controls")]
 LAB = ["page/learning_player.js", "page/epochs_chart.js", "page/chart_tabs.js"] + [
     f"playground/lab/{name}.js" for name in ("curve_chart", "curve_view", "scenario_controls", "layouts_view",
                                              "headline_view", "tried_list", "files", "price_view", "lab_view", "lab")]

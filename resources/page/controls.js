@@ -129,13 +129,7 @@ function saveText(name, text, type) {
 }
 
 /** Begins with a picture that says something: a long wait, or else most messages on their way. */
-function openingMoment() {
-  const { heads, length } = lead.roundAt(0), until = i => i + 1 < heads.length ? heads[i + 1].at : length;
-  const wait = heads.findIndex((head, i) => head.since !== undefined && until(i) - head.at > 0.15 * length);
-  if (wait >= 0) return (heads[wait].at + until(wait)) / 2;
-  const round = lead.roundAt(0), crowd = t => round.messages.filter(message => message.start <= t && t < message.end).length;
-  return round.stops.slice(0, 200).reduce((best, t) => crowd(t) > crowd(best) ? t : best);
-}
+function openingMoment() { return lead.roundAt(0).opening; }
 
 /** `start` shows the page; an old browser keeps its texts and tables. */
 function begin(start) {

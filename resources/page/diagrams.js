@@ -79,7 +79,7 @@ function putDiagrams(id, steps) {
       named.add(name);
       legend.append(legendEntry(name, (/** @type {SvgPen} */ key) => key.fill(box(0, 2, 16, 10), shadeColours(id, shade)[0]), 16));
     }
-    if (id === 'schedule' && !named.has(id) && named.add(id)) legend.append(keyElement(symbols.activities[2].entry));
+    if (id === 'schedule' && !named.has(id) && named.add(id)) legend.append(run.scenes.keyElement(Reflect.get(run, 'stage').stateKey[2]));
     if (diagram.remark && !named.has(diagram.remark)) legend.append(legendEntry(diagram.remark, () => named.add(diagram.remark), 0));
     const cursor = pen.stroke(line(laneLeft, first - 2, laneLeft, top), ink('text'), 1.5);
     return time => cursor.setAttribute('transform', `translate(${f(clamp(time - step.begin, 0, step.length) * perSecond)} 0)`);

@@ -2,11 +2,9 @@
 // Plays the learning pictures of views/portable/page/page_learning.cpp.
 
 /**
- * @typedef {{shapes: number[][], words: string[], width: number, height: number, start: number, end: number, still: number,
+ * @typedef {{scenes: SceneData, times: number[], uses: number[][], width: number, height: number, start: number, end: number, still: number,
  *   stops: number[], description: string, keys: string, inks: Record<string, Record<string, string>>}} LearningData
  */
-
-const IMAGE_SHAPE = 6;
 
 /** Loops one picture on a canvas until that leaves the page. Space or a click pauses it, and the arrow keys step. */
 class LearningPlayer {
@@ -17,13 +15,15 @@ class LearningPlayer {
   #lastFrame = NaN;
   /** What the canvas shows, so that a picture at rest is drawn only once. */
   #drawn = '';
-  /** @type {Map<string, HTMLCanvasElement>} by colour and pixels */
-  #images = new Map();
+  #scenes;
+  #uses;
 
   /** @param {LearningData} data */
   constructor(data) {
     const { canvas } = this;
     this.#data = data;
+    this.#scenes = new Scenes(data.scenes);
+    this.#uses = unpackUses(data.uses, running(data.times));
     this.#now = this.#playing ? data.start : data.still;
     Object.assign(canvas, { title: data.keys, width: data.width, height: data.height });
     canvas.setAttribute('role', 'img');
@@ -53,22 +53,8 @@ class LearningPlayer {
     requestAnimationFrame(next => this.#tick(next));
   }
 
-  /**
-   * @param {string} pixels one hexadecimal opacity each
-   * @param {string} fill
-   */
-  #image(pixels, fill) {
-    const known = this.#images.get(fill + pixels), side = Math.sqrt(pixels.length);
-    if (known) return known;
-    const image = Object.assign(document.createElement('canvas'), { width: side, height: side });
-    const pen = new CanvasPen(image.getContext('2d'));
-    [...pixels].forEach((digit, i) => pen.fill(box(i % side, Math.floor(i / side), 1, 1), fill, parseInt(digit, 16) / 15));
-    this.#images.set(fill + pixels, image);
-    return image;
-  }
-
   #draw() {
-    const { canvas } = this, { shapes, words, width, height, inks } = this.#data, { colorScheme } = getComputedStyle(canvas);
+    const { canvas } = this, { width, height, inks } = this.#data, { colorScheme } = getComputedStyle(canvas);
     const scale = devicePixelRatio * Math.min(canvas.clientWidth / width, canvas.clientHeight / height);
     const state = String([this.#now, scale, colorScheme]);
     if (state === this.#drawn || !scale) return;
@@ -77,12 +63,7 @@ class LearningPlayer {
     const context = /** @type {CanvasRenderingContext2D} */ (canvas.getContext('2d')), pen = new CanvasPen(context), before = colour;
     context.scale(scale, scale);
     colour = { ...coloursOf(canvas), ...inks[colorScheme] };
-    for (const shape of visibleShapes(shapes, words, this.#now)) {
-      if (shape.kind !== IMAGE_SHAPE) { paintShape(pen, shape); continue; }
-      const [x, y, w, h] = shape.rect;
-      context.globalAlpha = shape.size / 100;
-      context.drawImage(this.#image(shape.text, ink(shape.ink)), x, y, w, h);
-    }
+    this.#scenes.paint(pen, shownAt(this.#uses, this.#now));
     colour = before;
   }
 }

@@ -20,6 +20,16 @@ function fitted(text, size, bold, room) {
   return text.slice(0, length) + '…';
 }
 
+/** The words on lines that are no wider than the room. */
+function wrapped(words, size, bold, room) {
+  const lines = [];
+  for (const word of words.split(' ')) {
+    const longer = lines.length ? `${lines[lines.length - 1]} ${word}` : word;
+    if (lines.length && widthOf(longer, size, bold) <= room) lines[lines.length - 1] = longer; else lines.push(word);
+  }
+  return lines;
+}
+
 /** CSS pixels per unit of a drawing: it grows with the browser's font size, as far as the window allows. */
 let zoom = 1;
 function updateZoom() { zoom = clamp(parseFloat(getComputedStyle(document.documentElement).fontSize) / 16, 1, Math.max(1, innerWidth / 320)); }
@@ -43,12 +53,26 @@ class CanvasPen {
     pen.lineCap = dash ? 'butt' : 'round';
     pen.stroke(new Path2D(path));
   }
-  text(text, x, y, size, colour, bold = false, align = 'start') {
+  text(text, x, y, size, colour, bold = false, align = 'start', condensedWidth = undefined) {
     const pen = this.context;
     pen.globalAlpha = 1;
     pen.font = `${bold ? 600 : 400} ${size}px ${font}`;
     pen.fillStyle = colour; pen.textAlign = align;
-    pen.fillText(text, x, y + size * 0.355);
+    pen.fillText(text, x, y + size * 0.355, condensedWidth);
+  }
+  /** @type {Map<string, HTMLCanvasElement>} by colour and pixels */
+  static #images = new Map();
+  /** `pixels`: a square, with one hexadecimal opacity each. */
+  image(pixels, rect, colour, alpha) {
+    const images = CanvasPen.#images, side = Math.sqrt(pixels.length);
+    if (!images.has(colour + pixels)) {
+      if (images.size > 1000) images.clear();
+      const image = Object.assign(document.createElement('canvas'), { width: side, height: side }), pen = new CanvasPen(image.getContext('2d'));
+      [...pixels].forEach((digit, i) => pen.fill(box(i % side, Math.floor(i / side), 1, 1), colour, parseInt(digit, 16) / 15));
+      images.set(colour + pixels, image);
+    }
+    this.context.globalAlpha = alpha;
+    this.context.drawImage(images.get(colour + pixels), ...rect);
   }
 }
 
@@ -63,15 +87,15 @@ class SvgPen {
     if (parent) parent.appendChild(element);
     return element;
   }
-  fill(path, colour, alpha = 1, rule = 'evenodd') { return this.add('path', { d: path, fill: colour, 'fill-opacity': alpha, 'fill-rule': rule }); }
+  fill(path, colour, alpha = 1) { return this.add('path', { d: path, fill: colour, 'fill-opacity': alpha, 'fill-rule': 'evenodd' }); }
   stroke(path, colour, width = 1, dash = '') {
     return this.add('path', { d: path, fill: 'none', stroke: colour, 'stroke-width': width, 'stroke-dasharray': dash,
       'stroke-linecap': dash ? 'butt' : 'round', 'stroke-linejoin': 'round' });
   }
-  text(text, x, y, size, colour, bold = false, align = 'start') {
+  text(text, x, y, size, colour, bold = false, align = 'start', condensedWidth = undefined) {
     const anchor = { start: 'start', center: 'middle', end: 'end' }[align];
     this.add('text', { x, y: y + size * 0.355, fill: colour, 'font-size': size, 'font-weight': bold ? 600 : 400,
-      'text-anchor': anchor }).textContent = text;
+      'text-anchor': anchor, ...condensedWidth && { textLength: condensedWidth, lengthAdjust: 'spacingAndGlyphs' } }).textContent = text;
   }
 }
 
@@ -86,8 +110,10 @@ const box = (x, y, w, h, r = 0) => r
   : `M${f(x)} ${f(y)}h${f(w)}v${f(h)}h${f(-w)}z`;
 
 let colour = {}; // of the run that is being drawn
-const inks = ['window', 'border', 'track', 'ink', 'culprit', 'culprit-ink', 'grid', 'hue', 'computing-outline', 'sending-outline', 'waiting-outline',
-  'sending-card-outline', ...page.symbols.inks];
+const inks = ['window', 'ink', 'culprit', 'culprit-ink', 'grid', 'hue', 'computing-outline', 'sending-outline', 'waiting-outline',
+  'sending-card-outline', ...page.inks];
+/** @param {string} name */
+const ink = name => /** @type {Record<string, string>} */ (colour)[name];
 function coloursOf(element) {
   const style = getComputedStyle(element);
   return Object.fromEntries(inks.map(name => [name, style.getPropertyValue('--' + name).trim()]));

@@ -9,11 +9,7 @@ const fill = (text, ...values) => text.replace(/%(\d)/g, (_, i) => values[i - 1]
 const decimal = number => String(number).replace('.', page.text.decimal);
 const counted = number => String(number).replace(/\B(?=(\d{3})+$)/g, page.text.thousands);
 const sumOf = list => list.reduce((sum, one) => sum + one, 0);
-const WAIT = 0, COMPUTE = 1, SEND = 2, UPDATE = 3, FINISHED = 4;
-const SQUARE = 1, TRIANGLE = 2; // the marks of weights and of control messages
-const CONTROL = 4, SUM = 16; // flags of a message
-const COMMUNICATES = 1, CULPRIT = 2; // flags of a card
-const DEAD = 5; // an activity
+const WAIT = 0, COMPUTE = 1, SEND = 2, UPDATE = 3;
 
 /** Index of the last element of an ascending list whose `time` is not after t, or -1. */
 function lastBefore(list, t, time) {
@@ -36,14 +32,15 @@ class Run {
     this.place = page.lesson ? 0 : place; // among those side by side
     this.hue = page.hues[place];
     this.length *= this.unit;
-    this.rounds = data.rounds.map(row => ({ row, number: row[0], begin: row[1] * this.unit, length: row[2] * this.unit, stragglers: row[12], diagrams: row[13] }));
+    this.rounds = data.rounds.map(row => ({ row, number: row[0], begin: row[1] * this.unit, length: row[2] * this.unit, stragglers: row[4], diagrams: row[5], rows: row[6] }));
     this.marks = data.marks.map(([number, time, words]) => ({ number, at: time * this.unit, words }));
     this.learning = data.learning.filter(point => point[1] !== null).map(([time, value]) => [time * this.unit, value]);
-    this.handsIn = this.rounds.some(({ row }) => this.words[row[10]]); // eager workers do
+    this.words = data.scenes.words;
+    this.scenes = new Scenes(data.scenes);
     this.unpacked = new Map();
   }
 
-  /** The index-th round that the page has: messages, states and words by node. */
+  /** The index-th round that the page has: its scene, its clock, and the states by node. */
   roundAt(index) {
     if (!this.unpacked.has(index)) {
       if (this.unpacked.size > 30) this.unpacked.delete(this.unpacked.keys().next().value);
@@ -53,36 +50,13 @@ class Run {
   }
 
   unpack({ row, number, begin, length }, index) {
-    const [, , , gaps, m, s, [lookTimes, lookNodes, looks], heads, cuts, updates, , scenes] = row;
-    const times = running(gaps).map(time => time * this.unit), starts = running(m[6]);
-    const round = { run: this, index, number, begin, length, scenes, schedule: row[14], messageSeconds: row[16], stackHeight: m[9], lastComputes: s[3],
-      servers: this.names.map((_, node) => node >= this.workers),
-      updates: updates.map(i => times[i]), stops: running(row[15]).map(time => time * this.unit),
-      messages: m[0].map((from, i) => ({ from, to: m[1][i], mark: m[2][i] & 3, control: m[2][i] & CONTROL, tree: m[2][i] >> 3 & 1, isSum: m[2][i] & SUM, label: this.words[m[3][i]],
-        bytes: m[4][i], number: m[5][i] - 1, start: times[starts[i]], end: times[starts[i] + m[7][i]], first: times[starts[i] + m[8][i]] })),
-      states: this.names.map(() => []), looks: this.names.map(() => []),
-      heads: heads.map(([i, [text, hop, phase, since, waits]]) => ({ at: times[i], waits, text: this.words[text], hop: this.words[hop], phase: this.words[phase], since: times[since] })),
-      cuts: cuts.map(([i, links]) => ({ at: times[i], links })) };
-    s[0].forEach((node, i) => round.states[node].push({ at: times[s[1][i]], state: s[2][i] & 7, left: s[2][i] > 7 }));
-    running(lookTimes).forEach((i, k) => round.looks[lookNodes[k]].push({ at: times[i], look: this.looks[looks[k]] }));
-    const lengths = round.messages.map(message => message.end - message.start).sort((a, b) => a - b);
-    round.typical = lengths[lengths.length >> 1] || 0;
-    return round;
-  }
-
-  /** What a node shows at a moment. */
-  nodeAt(round, node, t) {
-    const states = round.states[node], index = Math.max(0, lastBefore(states, t, at));
-    const { state } = states[index] || { state: WAIT }, next = states[index + 1];
-    const cell = inForce(round.looks[node], t);
-    const values = cell ? cell.look : Array(14).fill(0), [activity, flags, contribution, staleness] = values.slice(10);
-    const [action, detail, tag, role, buffer, drawn, damage, note, badge, footer] = values.slice(0, 10).map(word => this.words[word]);
-    const [diagram, ...numbers] = drawn.split(' ').map((field, i) => i ? +field : field);
-    const lasts = next ? next.at - states[index].at : round.lastComputes[node] * this.unit;
-    const done = state !== COMPUTE ? 1 : lasts ? clamp((t - states[index].at) / lasts, 0, 1) : 0;
-    const percent = text => text.replace('#', Math.floor(done * 100 + 1e-6));
-    return { name: this.names[node], server: node >= this.workers, activity, flags, contribution, staleness, done, action, detail: percent(detail),
-      tag, role, buffer, damage, note: percent(note), badge, footer, diagram, numbers };
+    const { times: gaps, uses, clock: [ends, milliseconds, folds], states, titles, sends, stops, opening, keys, cursor } = this.contents[row[3]];
+    const seconds = units => units * this.unit, times = running(gaps).map(seconds), clockTimes = [0, ...running(ends).map(i => times[i])];
+    return { run: this, index, number, begin, length, keys, cursor, uses: unpackUses(uses, times), stops: running(stops).map(seconds), opening: seconds(opening),
+      pieces: folds.map((fold, i) => ({ from: clockTimes[i], to: clockTimes[i + 1], seconds: milliseconds[i] / 1000, fold: fold > 0 })),
+      states: states.map(([starts, values]) => running(starts).map((start, i) => ({ at: times[start], state: values[i] }))),
+      heads: titles.map(([i, word]) => ({ at: times[i], text: this.words[word] })),
+      sends: sends.map(([node, from, to]) => ({ node, from: times[from], to: times[to] })) };
   }
 
   /** Index of the kept round that goes on at a time, or is the last one before it. */
@@ -94,28 +68,17 @@ class Run {
   }
 }
 
-/** A round and what others do meanwhile, as the clock wants it. */
-function together(round) {
-  const all = { length: round.length, messages: [...round.messages], states: [...round.states], servers: [...round.servers], updates: round.updates, typical: round.typical, schedule: round.schedule,
-    messageSeconds: round.messageSeconds };
-  for (const run of runs) {
-    if (run === round.run) continue;
+/** The pieces of the other runs' clocks during a round, in its time. */
+function otherPieces(round) {
+  const pieces = [];
+  for (const run of runs.filter(other => other !== round.run))
     for (let i = run.indexAt(round.begin); i < run.rounds.length && run.rounds[i].begin < round.begin + round.length; ++i) {
-      const other = run.roundAt(i), shift = other.begin - round.begin;
-      for (const { start, end, control } of other.messages)
-        if (end + shift > 0 && start + shift < round.length) all.messages.push({ start: start + shift, end: end + shift, control });
-      // A step of another run says nothing about the time outside it.
-      const ended = { at: shift + other.length, state: FINISHED }, within = rows => rows.filter(row => row.at < other.length);
-      for (const rows of other.states) all.states.push([...within(rows).map(row => ({ ...row, at: Math.max(0, row.at) + shift })), ended]);
-      all.servers.push(...other.servers);
+      const shift = run.rounds[i].begin - round.begin;
+      pieces.push(...run.roundAt(i).pieces.map(piece => ({ ...piece, from: piece.from + shift, to: piece.to + shift })));
     }
-  }
-  return all;
+  return pieces;
 }
-function clockOf(round) {
-  if (!round.clock) round.clock = new Clock(runs.length > 1 ? together(round) : round);
-  return round.clock;
-}
+const clockOf = round => round.clock ??= new Clock(sharedPieces(round.pieces, otherPieces(round)));
 
 const say = page.text, recorded = page.runs.map((data, place) => new Run(data, place));
 /** Those on screen: side by side, or in a lesson one after the other. */

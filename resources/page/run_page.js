@@ -29,4 +29,4 @@ begin(() => {
 });
 
 // For tests: what is where at a moment.
-window.ringside = { runs, stages, marksAt, shapesAt, layoutFor, clockOf, show, play, get moment() { return { index, moment }; } };
+window.ringside = { runs, stages, shownAt, clockOf, show, play, get moment() { return { index, moment }; } };

@@ -12,6 +12,13 @@ function prepare(canvas, width, height) {
   return context;
 }
 
+const edge = 13, side = 6; // around the stage: labels stand on the edges of cards
+/** The layout that suits this width best. */
+function layoutFor({ stage: { layouts } }, width) {
+  const layout = layouts.find(({ body }) => width >= body[2] * 0.82) ?? layouts.at(-1), [x, y, w, h] = layout.body;
+  return { ...layout, version: layouts.indexOf(layout), left: x - side, top: y - edge, width: w + 2 * side, height: h + 2 * edge };
+}
+
 class Stage {
   constructor(run, card) {
     const find = name => card.querySelector(name);
@@ -33,7 +40,8 @@ class Stage {
   layOut() {
     this.width = drawingWidth(this.picture);
     this.layout = layoutFor(this.run, this.width);
-    this.drawLegend();
+    this.legendItems = undefined;
+    this.drawLegend(this.now());
     // Room for two lines only where a heading needs them, so that nothing jumps while it plays.
     this.head.classList.toggle('long', [0, 1, 2].some(i => this.run.rounds[i]
       && this.run.roundAt(i).heads.some(head => widthOf(`${say.round}: ${head.text}`, 14, true) > this.width - 24)));
@@ -53,29 +61,31 @@ class Stage {
   /** The node whose card is under the pointer, or -1. */
   nodeAt({ clientX, clientY }) {
     const { left, top, width } = this.canvas.getBoundingClientRect(), scale = this.layout.width / width;
-    const x = (clientX - left) * scale - side, y = (clientY - top) * scale - edge;
-    return this.layout.cards.findIndex(([[a, b, w, h]]) => x >= a && x <= a + w && y >= b && y <= b + h);
+    const x = (clientX - left) * scale + this.layout.left, y = (clientY - top) * scale + this.layout.top;
+    return this.layout.cards.findIndex(([a, b, w, h]) => x >= a && x <= a + w && y >= b && y <= b + h);
   }
-  drawLegend() {
+  /** It lists what the step on screen draws. */
+  drawLegend({ round, over }) {
+    const { scenes, stage } = this.run, items = [...new Set([...round.keys[this.layout.version], ...over ? stage.finishedKey : []])];
+    if (String(items) === this.legendItems) return;
+    this.legendItems = String(items);
     colour = this.run.colours;
-    this.legend.textContent = '';
-    this.transient = new Map([DEAD, 4, 3].map(activity => [activity, Object.assign(keyElement(symbols.activities[activity].entry), { hidden: true })]));
-    this.legend.append(...[...symbols.activities.slice(0, 3).map(style => style.entry), ...this.layout.key].map(keyElement), ...this.transient.values());
-    if (this.run.rounds.some(({ row }) => row[8].length)) this.legend.append(keyElement(symbols.cut));
-    const [who, number] = this.run.traffic;
-    if (this.layout.inMiddle || !number) return;
-    const traffic = document.createElement('b');
-    traffic.textContent = fill(say.traffic, who, number);
-    this.legend.append(traffic);
+    const traffic = this.layout.traffic ? [Object.assign(document.createElement('b'), { textContent: this.layout.traffic })] : [];
+    this.legend.replaceChildren(...items.map(item => scenes.keyElement(item)), ...traffic);
+  }
+  paint(pen, { round, t, over }) {
+    const { scenes, stage, pointed } = this.run;
+    colour = this.run.colours;
+    scenes.paint(pen, [{ item: stage.ground }, ...shownAt(round.uses, t), ...over ? stage.finished.map(item => ({ item })) : []], this.layout.version);
+    if (pointed >= 0) pen.stroke(inset(this.layout.cards[pointed], -10, 8), colour.text, 3, '7 4');
   }
   draw() {
-    const { round, t, over } = this.now(), scale = this.width / this.layout.width;
+    const now = this.now(), { round, t, over } = now, scale = this.width / this.layout.width;
     const context = prepare(this.canvas, this.width, this.layout.height * scale);
-    colour = this.run.colours;
     context.scale(scale, scale);
-    context.translate(side, edge);
-    const looks = paintStage(new CanvasPen(context), round, t, this.layout, over);
-    for (const [activity, entry] of this.transient) entry.hidden = !looks.some(look => look.activity === activity);
+    context.translate(-this.layout.left, -this.layout.top);
+    this.paint(new CanvasPen(context), now);
+    this.drawLegend(now);
     setText(this.head, this.title(round, t, over));
     describeImage(this.canvas, `${say.stage}. ${this.head.textContent}.`);
   }
@@ -85,23 +95,14 @@ class Stage {
   }
   /** A sharp picture for paper. */
   print() {
-    const { round, t, over } = this.now(), pen = new SvgPen(this.layout.width, this.layout.height, -side, -edge);
-    colour = this.run.colours;
-    paintStage(pen, round, t, this.layout, over);
+    const { width, height, left, top } = this.layout, pen = new SvgPen(width, height, left, top);
+    this.paint(pen, this.now());
     return [this.picture, pen];
   }
   /** What is seen, in sentences. */
   told() {
-    const { round, t, over } = this.now(), { run } = this;
-    const nodes = run.names.map((name, node) => {
-      const look = run.nodeAt(round, node, t);
-      const tag = look.detail.endsWith(look.tag) ? '' : look.tag;
-      return `${name}: ${[look.action, look.detail, tag, look.role, look.buffer, look.damage].filter(Boolean).join(', ')}.`;
-    });
-    const cut = inForce(round.cuts, t), links = cut && cut.at <= t ? cut.links.map(([a, b]) => fill(say.cut, run.names[a], run.names[b])) : [];
-    const moving = run.names.length > 12 ? [] : round.messages.filter(({ start, end }) => start <= t && t < end)
-      .map(message => fill(say.moving, message.label, run.names[message.from], run.names[message.to]));
-    return [this.title(round, t, over) + '.', ...(over ? [] : [...nodes, ...links, ...moving])];
+    const { round, t, over } = this.now(), shown = over ? [] : shownAt(round.uses, t).reverse();
+    return [this.title(round, t, over) + '.', ...shown.map(item => this.run.scenes.description(item)).filter(Boolean)];
   }
 }
 function legendEntry(word, paint, width, height = 14) {

@@ -127,14 +127,9 @@ function paintLane(pen, round, node, view, y, height) {
  * @param {number} lane the distance between two nodes
  */
 function paintOverlap(pen, round, view, top, lane) {
-  for (const { from: node, control, start, first, end } of round.messages) {
-    const states = round.states[node], sent = Math.min(end - (first - start), round.length, view.end - round.begin);
-    for (let k = Math.max(0, lastBefore(states, start, at)); !control && k < states.length && states[k].at < sent; ++k) {
-      const from = Math.max(0, start, states[k].at, view.begin - round.begin), to = Math.min(sent, k + 1 < states.length ? states[k + 1].at : sent);
-      const width = (to - from) * view.scale;
-      if (states[k].state !== COMPUTE || width <= 0 || width < Math.min(1, (sent - start) * view.scale / 2)) continue;
-      paintState(pen, view.x(round.begin + from), top + node * lane, Math.max(1, width), lane * 0.25, SEND);
-    }
+  for (const send of round.sends) {
+    const from = Math.max(0, send.from, view.begin - round.begin), to = Math.min(send.to, round.length, view.end - round.begin);
+    if (to > from) paintState(pen, view.x(round.begin + from), top + send.node * lane, Math.max(1, (to - from) * view.scale), lane * 0.25, SEND);
   }
 }
 

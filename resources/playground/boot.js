@@ -188,7 +188,7 @@ async function boot(runLab, runLesson) {
   };
   const lesson = pageAddress.get('lesson');
   try {
-    const { text, lessons, version, symbols } = frame;
+    const { text, lessons, version, inks } = frame;
     EngineWorker.crashText = text.crashed;
     text['about-playground'] = text['about-playground'].replace('%1', version);
     addTemplate('page-header', text);
@@ -196,7 +196,7 @@ async function boot(runLab, runLesson) {
     connectNavigation(lessons, language);
     const page = await (lesson ? loadLesson(shell, text, lesson) : loadLab(shell, text, { ...example, effort: 'quick' }));
     element('loading').hidden = true;
-    (lesson ? runLesson : runLab)({ ...page, symbols }, shell);
+    (lesson ? runLesson : runLab)({ ...page, inks }, shell);
     requestAnimationFrame(() => performance.mark('first-picture'));
     if (!lesson) await engine.ask({ op: 'edit', scenario: example.scenario.link }); // prepares the lists for the first choice
   } catch (error) {

@@ -21,6 +21,8 @@ declare class Run {
   workers: number; learning: unknown[];
   colours: Record<string, string>;
   rounds: { number: number; begin: number; length: number }[];
+  stage: { stateKey: number[] };
+  scenes: { keyElement(item: number): Element };
   roundAt(index: number): object;
 }
 declare class Stage {

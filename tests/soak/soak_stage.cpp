@@ -39,7 +39,7 @@ void draw(const std::string& file, const QString& stem, const QSize& size, const
 
     StagePainter stage(scenario, theme, QApplication::font(), QRectF(QPointF(), size));
     const double start = threadSeconds();
-    stage.setStep(scenario, slice, index);
+    stage.setStep(scenario, slice, index, run.annotator);
     const double setup = threadSeconds() - start;
     std::vector<double> times;
     QImage screen(size, QImage::Format_RGB32);

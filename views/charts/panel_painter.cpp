@@ -22,9 +22,15 @@ PanelPainter::PanelPainter(const PanelPlace& place, bool omitsBars)
         minTextPixels, std::floor(std::min<double>(QFontInfo(place.font).pixelSize(), fitting)));
 }
 
-PanelPlace PanelPainter::below() const {
-    return {
-        m_place.area.adjusted(0, decidingHeight * lineHeight(), 0, 0), m_place.font, m_place.theme};
+QRectF PanelPainter::below() const {
+    return m_place.area.adjusted(0, decidingHeight * lineHeight(), 0, 0);
+}
+
+WorkerRows PanelPainter::rows(const WaitRows& waits, const ContributionRows& contributions,
+    Step round, bool isReplay, bool isBelow) const {
+    return {waits, contributions, round,
+        isReplay ? WorkerRows::Marks::Replay : WorkerRows::Marks::Live,
+        isBelow ? below() : m_place.area, static_cast<double>(QFontInfo(m_place.font).pixelSize())};
 }
 
 double PanelPainter::heightWithBars() const {
@@ -39,7 +45,7 @@ void PanelPainter::paintDeciding(
 
 void PanelPainter::paintBars(QPainter& painter, const StepBars& bars, const StepBarsMoment& moment,
     const SetupAnswer& answer) const {
-    QRectF area = inner(below().area);
+    QRectF area = inner(below());
     area.setBottom(m_place.area.top() + heightWithBars());
     paint(painter, stepBarsScene(bars, moment, area, m_textSize).scene, answer);
 }

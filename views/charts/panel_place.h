@@ -8,9 +8,6 @@
 
 namespace ringside {
 
-/// In font sizes. The panel's heading and its key each take one text line.
-inline constexpr double workerTextLine = 1.7, workerMargin = 0.7;
-
 /// Where and how the panel of bars or workers is painted.
 struct PanelPlace {
     QRectF area; ///< the most that it may take

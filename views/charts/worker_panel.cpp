@@ -105,9 +105,8 @@ QSize WorkerPanel::sizeHint() const {
 }
 
 WorkerRows WorkerPanel::workerRows() const {
-    return {waits(), m_contributions, lastRound(), m_results.step().has_value(),
-        m_bars.isAvailable() ? panelPainter().below()
-                             : PanelPlace{QRectF(0, 0, width(), m_heightLimit), font(), m_theme}};
+    return panelPainter().rows(
+        waits(), m_contributions, lastRound(), m_results.step().has_value(), m_bars.isAvailable());
 }
 
 Step WorkerPanel::lastRound() const {
@@ -157,7 +156,7 @@ void WorkerPanel::paintEvent(QPaintEvent* event) {
     if (showsBars())
         paintBars(painter);
     else
-        workerRows().paint(painter);
+        panelPainter().paint(painter, workerRows().scene(), m_results.answer());
 }
 
 void WorkerPanel::paintBars(QPainter& painter) const {
@@ -165,7 +164,7 @@ void WorkerPanel::paintBars(QPainter& painter) const {
     if (!bars() || !baseline) {
         painter.setPen(m_theme.secondary);
         painter.drawText(
-            panelPainter().below().area & rect(), Qt::AlignCenter, tr("Simulating one step …"));
+            panelPainter().below() & rect(), Qt::AlignCenter, tr("Simulating one step …"));
         return;
     }
     StepBarsMoment moment;

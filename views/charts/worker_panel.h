@@ -2,7 +2,6 @@
 #pragma once
 
 #include "views/charts/panel_painter.h"
-#include "views/charts/worker_rows.h"
 #include "views/charts/worker_waits.h"
 #include "views/results/step_bars_model.h"
 
@@ -25,7 +24,7 @@ public:
     WorkerPanel(const RunResults& results, const RunNavigator* navigator);
 
     void setTheme(const Theme& theme);
-    /// It exceeds this height only to show three rows.
+    /// It exceeds this height only to show up to eight rows.
     void setHeightLimit(int pixels);
     const WaitRows& waits() const { return m_waits.values(); }
     const ContributionRows& contributions() const { return m_contributions; }

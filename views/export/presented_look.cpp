@@ -115,9 +115,8 @@ PanelPainter PresentedLook::panelPainter(const Places& places) const {
 }
 
 WorkerRows PresentedLook::rowsOfPanel(const Places& places, Step round, bool isReplay) const {
-    return {m_result->waits, m_result->contributions, round, isReplay,
-        m_result->answer.deciding.isEmpty() ? PanelPlace{places.panel, places.font, m_theme}
-                                            : panelPainter(places).below()};
+    return panelPainter(places).rows(m_result->waits, m_result->contributions, round, isReplay,
+        !m_result->answer.deciding.isEmpty());
 }
 
 double PresentedLook::panelHeight(const Places& places) const {
@@ -194,10 +193,8 @@ void PresentedLook::paintPanel(QPainter& painter, const Places& places, const Ro
             {moment ? cursorOnBar(bars->back(), slice, *moment) : std::nullopt, places.omitsBars},
             result.answer);
     } else {
-        painter.setFont(places.font);
-        rowsOfPanel(
-            places, result.contributions.isEager() ? slice.round.step : -1, moment.has_value())
-            .paint(painter);
+        const Step round = result.contributions.isEager() ? slice.round.step : -1;
+        panel.paint(painter, rowsOfPanel(places, round, moment.has_value()).scene(), result.answer);
     }
     painter.restore();
 }

@@ -2,7 +2,6 @@
 #pragma once
 
 #include "views/charts/panel_painter.h"
-#include "views/charts/worker_rows.h"
 #include "views/export/presented_result.h"
 #include "views/portable/moment/round_slice.h"
 #include "views/portable/scene/learning_scene.h"

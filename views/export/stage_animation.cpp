@@ -379,7 +379,8 @@ void StageAnimation::paintPanel(QPainter& painter, qsizetype number, QSizeF size
     }
     StagePainter stage(m_scenario, theme, look ? look->font() : m_font,
         area.adjusted(1, titleHeight, 0, -timelineHeight), false, context);
-    stage.setStep(m_scenario, m_rounds[moment.round].slice, m_rounds[moment.round].index);
+    stage.setStep(
+        m_scenario, m_rounds[moment.round].slice, m_rounds[moment.round].index, *m_annotator);
     StageCaption caption;
     caption.badge = look ? QString() : moment.badge;
     if (look && look->showsContributions())

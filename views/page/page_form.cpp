@@ -45,9 +45,9 @@ std::string styleOf(const PageForm& form) {
 }
 
 std::string scriptOf(const PageForm& form) {
-    std::vector<std::string> parts{"run.js", "clock.js", "pens.js", "symbols.js", "cards.js",
-        "card_diagrams.js", "messages.js", "scene.js", "stage.js", "timeline.js", "panel.js",
-        "charts.js", "descriptions.js", "stage_card.js", "diagrams.js", "player.js", "controls.js"};
+    std::vector<std::string> parts{"scene.js", "run.js", "clock.js", "pens.js", "timeline.js",
+        "panel.js", "charts.js", "descriptions.js", "stage_card.js", "diagrams.js", "player.js",
+        "controls.js"};
     parts.insert(parts.end(), form.scripts.begin(), form.scripts.end());
     std::string text
         = "'use strict';\n" + resource("page_data.js") + "readPageData().then(page => {\n";

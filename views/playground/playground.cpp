@@ -20,8 +20,8 @@
 #include "views/playground/playground_tried.h"
 #include "views/portable/lesson/course.h"
 #include "views/portable/page/page_colors.h"
-#include "views/portable/page/page_symbols.h"
 #include "views/portable/panel/panel_choice.h"
+#include "views/portable/theme/symbols.h"
 
 #include <functional>
 #include <new>
@@ -35,7 +35,7 @@ using Json = nlohmann::json;
 
 Json frameJson() {
     Json frame{{"version", QCoreApplication::applicationVersion().toStdString()}};
-    frame["symbols"] = sharedSymbols();
+    frame["inks"] = inkNames;
     for (const auto& [name, phrase] : playgroundPhrases())
         frame["text"][name] = phrase.toStdString();
     for (int index = 0; const BuiltInLesson& lesson : builtInLessons()) {

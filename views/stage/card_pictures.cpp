@@ -1,68 +1,37 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/stage/card_pictures.h"
 
+#include "views/portable/stage/node_card.h"
+
 #include <cmath>
 
 namespace ringside {
 
-namespace {
-
-/// Room around the card for its outlines.
-constexpr double cardMargin = 12;
-
-/// The node in steps that the eye cannot tell apart, so that what is drawn stays a function of the
-/// moment alone, whatever was drawn before.
-NodeFrame rounded(NodeFrame node) {
-    if (node.progress)
-        node.progress = std::floor(*node.progress * 100) / 100;
-    for (double& part : node.parts)
-        part = std::floor(part * 24) / 24;
-    for (double& share : node.shares)
-        share = std::ceil(share * 100) / 100;
-    return node;
-}
-
-/// A disc shows only these, so it is not redrawn as its worker makes progress.
-bool isSameDisc(const NodeFrame& a, const NodeFrame& b) {
-    return a.activity() == b.activity() && a.communicating == b.communicating
-        && a.culprit == b.culprit;
-}
-
-QPixmap draw(const StageStyle& style, const CardPlace& place, const NodeFrame& node, int workers,
-    bool highlighted, const QPointF& corner, double ratio) {
-    const QSizeF size = place.rect.size()
-        + QSizeF(2 * cardMargin + 1, 2 * cardMargin + 1) * std::max(1.0, place.scale);
-    QPixmap pixmap((size * ratio).toSize());
-    pixmap.setDevicePixelRatio(ratio);
-    pixmap.fill(Qt::transparent);
-    QPainter painter(&pixmap);
-    painter.setRenderHint(QPainter::Antialiasing);
-    painter.translate(-corner);
-    paintCard(painter, style, place, node, workers, highlighted);
-    return pixmap;
-}
-
-} // namespace
-
-void CardPictures::paint(QPainter& painter, const StageStyle& style, const CardPlace& place,
-    const NodeFrame& exact, int workers, bool highlighted) {
-    const NodeFrame node = rounded(exact);
-    const auto slot = static_cast<std::size_t>(node.rank);
+void CardPictures::paint(QPainter& painter, const ScenePainter& shapes, const StageLayout& layout,
+    CardLook look, double progress) {
+    const auto slot = static_cast<std::size_t>(look.rank);
     if (slot >= m_pictures.size())
         m_pictures.resize(slot + 1);
     Picture& picture = m_pictures[slot];
+    const CardPlace& place = layout.cards[slot];
+    const double margin // for its outlines
+        = look.isStraggler || look.isHighlighted ? 12 * std::max(1.0, place.scale)
+                                                 : 1 + place.scale;
     // Whole pixels, or the copy would be blurred.
-    const double room = cardMargin * std::max(1.0, place.scale);
-    const QPointF corner(std::floor(place.rect.left() - room), std::floor(place.rect.top() - room));
-    const bool same
-        = place.style == CardStyle::Disc ? isSameDisc(picture.node, node) : picture.node == node;
-    if (picture.pixmap.isNull() || picture.highlighted != highlighted || !same) {
-        picture.node = node;
-        picture.highlighted = highlighted;
-        picture.pixmap = draw(style, place, node, workers, highlighted, corner,
-            painter.device()->devicePixelRatioF());
+    const QRect area = place.rect.adjusted(-margin, -margin, margin, margin).toAlignedRect();
+    progress = look.growth > 0 ? std::floor(100 * progress) / 100 : 0;
+    if (picture.pixmap.isNull() || picture.look != look || picture.progress != progress) {
+        const double ratio = painter.device()->devicePixelRatioF();
+        StageScene card;
+        drawCard(card, layout, look, progress);
+        picture = {std::move(look), progress, QPixmap(area.size() * ratio)};
+        picture.pixmap.setDevicePixelRatio(ratio);
+        picture.pixmap.fill(Qt::transparent);
+        QPainter own(&picture.pixmap);
+        own.translate(-area.topLeft());
+        shapes.paint(own, card);
     }
-    painter.drawPixmap(corner, picture.pixmap);
+    painter.drawPixmap(area.topLeft(), picture.pixmap);
 }
 
 } // namespace ringside

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "views/stage/node_card.h"
+#include "views/portable/stage/card_look.h"
+#include "views/stage/scene_painter.h"
 
 #include <QPixmap>
 
@@ -13,14 +14,13 @@ namespace ringside {
 /// costs as much as copying twenty.
 class CardPictures {
 public:
-    void paint(QPainter&, const StageStyle&, const CardPlace&, const NodeFrame&, int workers,
-        bool highlighted);
+    void paint(QPainter&, const ScenePainter&, const StageLayout&, CardLook, double progress);
     void clear() { m_pictures.clear(); }
 
 private:
     struct Picture {
-        NodeFrame node;
-        bool highlighted = false;
+        CardLook look;
+        double progress = 0;
         QPixmap pixmap;
     };
     std::vector<Picture> m_pictures; ///< by rank

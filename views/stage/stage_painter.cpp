@@ -2,33 +2,23 @@
 #include "views/stage/stage_painter.h"
 
 #include "engine/scenario/workload.h"
-#include "engine/words/number_text.h"
 #include "views/portable/moment/stage_words.h"
 #include "views/portable/scene/scenes.h"
+#include "views/portable/stage/node_card.h"
 #include "views/portable/stage/ring_bypass.h"
-#include "views/portable/stage/stage_captions.h"
-#include "views/stage/card_pills.h"
-#include "views/stage/grid_painter.h"
-#include "views/stage/node_card.h"
-#include "views/stage/scene_painter.h"
-#include "views/stage/stage_legend.h"
-#include "views/stage/stage_links.h"
+#include "views/portable/stage/stage_ground.h"
+#include "views/portable/stage/stage_labels.h"
+#include "views/portable/stage/stage_links.h"
 
 #include <QFontMetricsF>
-#include <QPolygonF>
 
 #include <algorithm>
-#include <array>
 #include <cmath>
 #include <utility>
 
 namespace ringside {
 
 namespace {
-
-double advance(QPainter& painter, const QString& words) {
-    return QFontMetricsF(painter.font()).horizontalAdvance(words);
-}
 
 /// Around the middle of a line of words, as far as the nearest cards beside it.
 double widthBetweenCards(const StageLayout& layout, const QRectF& line) {
@@ -51,33 +41,39 @@ StagePainter::StagePainter(const Scenario& scenario, const Theme& theme, const Q
     const QRectF& area, bool plain, const SceneContext& context)
     : m_context(context)
     , m_layout(layoutStage(scenario, area, wordScale(font), plain, context))
-    , m_style{theme, font, std::max(0.5, m_layout.markScale)}
-    , m_frame{theme, font, m_layout.frameScale}
-    , m_plain(plain)
+    , m_shapes({theme, font})
     , m_links(!supports(scenario, Capability::BuiltInMessages)
               ? std::vector<Link>()
               : linksOf(scenario)) // only those it uses
     , m_traffic(showsMemory(scenario, context) ? TrafficSentence() : trafficSentence(scenario))
-    , m_rackWords(rackWords(scenario))
-    , m_treeHeadings(treeHeadings(scenario))
-    , m_rackNamePattern(rackNamePattern(scenario))
-    , m_key(stageKey(scenario, m_layout)) { }
+    , m_key(stageKey(scenario, m_layout)) {
+    drawGround(m_ground, scenario, m_layout, m_links);
+}
+
+QFont StagePainter::sized(double pixels, bool bold) const {
+    return m_shapes.style().sized(legibleSize(pixels * m_layout.frameScale), bold);
+}
 
 void StagePainter::showNetwork(const Scenario& scenario) {
-    m_layout = layoutNetwork(scenario, m_layout.area, wordScale(m_style.font), m_plain);
-    m_style.scale = std::max(0.5, m_layout.markScale);
+    m_layout
+        = layoutNetwork(scenario, m_layout.area, wordScale(m_shapes.style().font), m_layout.plain);
     m_scene.reset();
     m_layout.sumScale = {};
     m_key = stateKey();
+    m_keyFollowsStep = false;
+    drawGround(m_ground = {}, scenario, m_layout, m_links);
 }
 
-void StagePainter::setStep(
-    const Scenario& scenario, const RoundSlice& slice, const SliceIndex& index) {
+void StagePainter::setStep(const Scenario& scenario, const RoundSlice& slice,
+    const SliceIndex& index, const FrameAnnotator& annotator) {
     if (m_scene)
         m_scene = slice.empty()
             ? m_layout.scene
             : std::make_shared<const StageScene>(
                   sceneOf({scenario, slice, index, m_context}, m_scene->area, m_scene->textSize));
+    if (m_keyFollowsStep)
+        m_key
+            = stageKey(scenario, m_layout, absentFromStep(slice, index, annotator, m_scene.get()));
 }
 
 std::vector<PlacedMark> StagePainter::marksOf(const StageFrame& frame) const {
@@ -99,75 +95,37 @@ std::vector<PlacedMark> StagePainter::marksOf(const StageFrame& frame) const {
 void StagePainter::paintGround(QPainter& painter) const {
     painter.setRenderHint(QPainter::Antialiasing);
     painter.setPen(Qt::NoPen);
-    painter.setBrush(m_style.theme.panel);
+    painter.setBrush(theme().panel);
     painter.drawRoundedRect(m_layout.area, 6, 6);
-    paintRacks(painter);
-    paintTreeGround(painter);
-    if (m_layout.isGrid())
-        paintGridGround(painter, m_style, m_frame, m_layout);
-    else if (!m_scene)
-        paintQuietLinks(painter, m_style, m_layout, m_links);
-    paintRackWords(painter);
-    paintKeyEntries(&painter, m_frame, m_layout, m_key, {});
+    m_shapes.paint(painter, m_ground);
 }
 
-/// The entries that come and go, and the traffic where the centre has no room for it.
-void StagePainter::paintKeyEnd(QPainter& painter, const StageFrame& frame, bool withTraffic) const {
-    const double k = m_layout.keyScale();
-    const QPointF end = paintKeyEntries(&painter, m_frame, m_layout, transientKey(frame),
-        paintKeyEntries(nullptr, m_frame, m_layout, m_key, {}));
-    if (!withTraffic || m_layout.traffic != TrafficPlace::LegendRow)
-        return;
-    const QRectF room = m_layout.legend.adjusted(
-        14 * k + end.x(), (2 + end.y() * keyRowHeight) * k, -14 * k, -4 * k);
-    const QString words = StageText::tr("%1 %2 per step").arg(m_traffic.before, m_traffic.number);
-    painter.setFont(m_frame.sized(12));
-    painter.setPen(m_style.theme.secondary);
-    if (advance(painter, words) <= room.width())
-        painter.drawText(room, Qt::AlignRight | Qt::AlignVCenter, words);
-}
-
-/// One large figure: the wait so far, else the hop or the rule, else the traffic.
-void StagePainter::paintCentre(QPainter& painter, const StageFrame& frame, bool withTraffic) const {
-    if (m_layout.traffic != TrafficPlace::Middle)
-        return;
-    auto [figure, caption] = frame.centre;
-    if (frame.waitingSince) {
-        figure = durationText((frame.at - *frame.waitingSince).seconds());
-        caption = waitedCaption();
-    } else if (bypassCrossesCentre(m_layout, frame)) {
-        return;
-    } else if (figure.isEmpty() && withTraffic) {
-        figure = m_traffic.number;
-        caption = trafficCaption(m_traffic);
+/// It ends with the entries that come and go, and the traffic where the centre has no space for it.
+void StagePainter::paintKey(QPainter& painter, const StageFrame& frame, bool withTraffic) const {
+    const double k = m_layout.keyScale(), height = keySymbolHeight * k, size = legibleSize(12 * k);
+    const QFontMetricsF metrics(m_shapes.style().sized(size));
+    QRectF free = m_layout.legend.adjusted(14 * k, 2 * k, -6 * k, 0);
+    free.setHeight(keyRowHeight * k);
+    const QRectF first = free;
+    std::vector<KeyEntry> entries = m_key;
+    entries.append_range(transientKey(frame));
+    StageScene key;
+    for (int row = 0; const auto& [symbol, text] : entries) {
+        if (m_omittedKey.contains(text))
+            continue;
+        const double indent = symbol.width * height + 5 * k,
+                     width = indent + metrics.horizontalAdvance(text);
+        if (width > free.width() && row + 1 < m_layout.keyRows)
+            free = first.translated(0, ++row * first.height());
+        if (width > free.width())
+            continue;
+        key.symbol(symbol, {free.left() + symbol.width * height / 2, free.center().y()}, height);
+        key.write(free.adjusted(indent, 0, 0, 0), {text}, size, {Ink::Text, -1});
+        free.setLeft(free.left() + width + 12 * k);
     }
-    const double k = m_frame.scale, middle = m_layout.middle.center().y();
-    QRectF line(m_layout.middle.left(), middle - 25 * k, m_layout.middle.width(), 32 * k);
-    const auto write = [&](const QRectF& box, const QString& text, double size, bool bold) {
-        for (const auto& [factor, margin] : {std::pair{1.0, 8 * k}, {0.75, 8 * k}, {0.6, 0.0}}) {
-            painter.setFont(m_frame.sized(factor * size, bold));
-            if (paintFitted(painter, box.adjusted(margin, 0, -margin, 0), Qt::AlignHCenter, text)
-                > 0)
-                return true;
-        }
-        return text.isEmpty();
-    };
-    painter.setPen(m_style.theme.text);
-    if (write(line, figure, 20, true))
-        write(line.adjusted(0, 30 * k, 0, 17 * k), caption, 15, false);
-}
-
-void StagePainter::paintSumScale(QPainter& painter) const {
-    const QRectF& box = m_layout.sumScale;
-    if (box.isEmpty())
-        return;
-    const KeyEntry entry = sumScaleEntry(m_layout.workers);
-    const double height = 0.3 * box.height();
-    paintSymbol(
-        painter, entry.symbol, {box.center().x(), box.top() + height / 2}, height, m_style.theme);
-    painter.setPen(m_style.theme.secondary);
-    painter.setFont(m_frame.sized(12));
-    paintFitted(painter, box.adjusted(0, height, 0, 0), Qt::AlignHCenter, entry.text);
+    if (withTraffic && m_layout.traffic == TrafficPlace::LegendRow)
+        key.write(free.adjusted(0, 0, -8 * k, 0), {trafficText(m_traffic)}, size, {.align = 1});
+    m_shapes.paint(painter, key);
 }
 
 void StagePainter::omitContributions() {
@@ -176,27 +134,34 @@ void StagePainter::omitContributions() {
         omitFromKey({keyEntry(Contribution(kind)).text});
 }
 
-void StagePainter::paintContributions(QPainter& painter, const StageFrame& frame) const {
-    if (frame.isUnfinished)
-        return;
-    for (const NodeFrame& node : frame.nodes) {
-        const Contribution contribution = node.contribution.value_or(Contribution::Pending);
-        if (node.dead || contribution == Contribution::Pending
-            || (!m_marksContributions && contribution != Contribution::Skipped)
-            || std::size_t(node.rank) >= m_layout.cards.size())
-            continue;
-        const QRectF box = m_layout.contributionRect(m_layout.cards[std::size_t(node.rank)]);
-        paintSymbol(painter, contributionSymbol(contribution, node.staleness), box.center(),
-            box.height(), m_style.theme, minTextPixels);
-    }
+void StagePainter::paintNetwork(QPainter& painter, const StageFrame& frame) const {
+    StageScene network;
+    drawBusyLinks(network, m_layout, frame.links, m_links.size());
+    const MarkDetail detail = markDetail(frame, m_layout);
+    std::vector<PlacedMark> marks = placeMarks(frame, m_layout, detail);
+    std::ranges::stable_partition(marks, &PlacedMark::isFaded);
+    for (const PlacedMark& mark : marks)
+        network.add(markShape(mark, m_layout, detail));
+    m_shapes.paint(painter, network);
 }
 
-void StagePainter::paintNetwork(
-    QPainter& painter, const StageFrame& frame, const StageCaption& caption) const {
-    if (m_links.size() <= 300 && !m_layout.grid.dense)
-        paintBusyLinks(painter, m_style, m_layout, frame.links);
-    paintMarks(painter, m_style, frame, m_layout);
-    paintTrees(painter, frame, caption.highlighted);
+void StagePainter::paintCards(
+    QPainter& painter, const StageFrame& frame, Rank highlighted, CardPictures* pictures) const {
+    StageScene cards;
+    for (std::size_t i = 0; i < frame.nodes.size() && i < m_layout.cards.size(); ++i) {
+        CardLook look = cardLook(frame.nodes[i], m_layout.cards[i].style);
+        look.isHighlighted = look.rank == highlighted;
+        if (frame.isUnfinished
+            || (!m_marksContributions && look.contribution != Contribution::Skipped))
+            look.contribution = Contribution::Pending;
+        const double progress = frame.nodes[i].progress.value_or(0);
+        if (pictures)
+            pictures->paint(painter, m_shapes, m_layout, look, progress);
+        else
+            drawCard(cards, m_layout, look, progress);
+        drawCardExtras(cards, m_layout, look);
+    }
+    m_shapes.paint(painter, cards);
 }
 
 /// Where the words before the first run stand: between racks are links and what they are like.
@@ -207,16 +172,16 @@ QRectF StagePainter::promptRoom() const {
 
 /// The room that the sentence under the prompt takes, wrapped.
 QRectF StagePainter::promptDetail(const StageCaption& caption) const {
-    const double widest = 380 * m_frame.scale;
-    const QRectF wanted(0, 0, std::min(promptRoom().width(), widest), 200 * m_frame.scale);
-    return QFontMetricsF(m_frame.sized(12))
-        .boundingRect(wanted, Qt::AlignHCenter | Qt::TextWordWrap, caption.promptDetail);
+    const double widest = 380 * m_layout.frameScale;
+    const QRectF wanted(0, 0, std::min(promptRoom().width(), widest), 200 * m_layout.frameScale);
+    return QFontMetricsF(sized(12)).boundingRect(
+        wanted, Qt::AlignHCenter | Qt::TextWordWrap, caption.promptDetail);
 }
 
 /// Between the cards of a small stage there is no room for the sentence: the heading says it.
 bool StagePainter::hasPromptDetail(const StageCaption& caption) const {
     const QRectF detail = promptDetail(caption);
-    QRectF words(QPointF(), QSizeF(detail.width(), detail.height() + 34 * m_frame.scale));
+    QRectF words(QPointF(), QSizeF(detail.width(), detail.height() + 34 * m_layout.frameScale));
     words.moveCenter(promptRoom().center());
     return words.height() <= promptRoom().height()
         && std::ranges::none_of(m_layout.cards, [&](const CardPlace& card) {
@@ -226,7 +191,7 @@ bool StagePainter::hasPromptDetail(const StageCaption& caption) const {
 }
 
 void StagePainter::paintPrompt(QPainter& painter, const StageCaption& caption) const {
-    const double k = m_frame.scale;
+    const double k = m_layout.frameScale;
     const QRectF box = promptRoom();
     if (box.isEmpty())
         return;
@@ -238,52 +203,52 @@ void StagePainter::paintPrompt(QPainter& painter, const StageCaption& caption) c
     const bool crossed = m_layout.twoWay || m_links.size() > m_layout.cards.size();
     if (crossed && m_layout.topology != Topology::Star && m_layout.racks.empty()) {
         // Links cross here: the words stand on a card of their own.
-        painter.setPen(QPen(m_style.theme.border, 1));
-        painter.setBrush(m_style.theme.panel);
+        painter.setPen(QPen(theme().border, 1));
+        painter.setBrush(theme().panel);
         painter.drawRoundedRect(QRectF(top.x() - wanted.width() / 2 - 10 * k, top.y() - 8 * k,
                                     wanted.width() + 20 * k, height + 16 * k),
             8 * k, 8 * k);
     }
-    painter.setPen(m_style.theme.secondary);
-    painter.setFont(m_frame.sized(12));
+    painter.setPen(theme().secondary);
+    painter.setFont(sized(12));
     if (whole)
         painter.drawText(QRectF(top.x() - wanted.width() / 2, top.y() + 32 * k, wanted.width(),
                              detail.height() + 4),
             Qt::AlignHCenter | Qt::TextWordWrap, caption.promptDetail);
     const QRectF line(top.x() - 200 * k, top.y(), 400 * k, 30 * k);
-    const double width = QFontMetricsF(m_frame.sized(22, true)).horizontalAdvance(caption.prompt),
+    const double width = QFontMetricsF(sized(22, true)).horizontalAdvance(caption.prompt),
                  room = widthBetweenCards(m_layout, line) - 16 * k;
-    painter.setFont(m_frame.sized(std::clamp(22 * room / width, 14.0, 22.0), true));
-    painter.setPen(m_style.theme.text);
+    painter.setFont(sized(std::clamp(22 * room / width, 14.0, 22.0), true));
+    painter.setPen(theme().text);
     painter.drawText(line, Qt::AlignCenter, caption.prompt);
 }
 
 void StagePainter::paintHeader(
     QPainter& painter, const StageFrame& frame, const StageCaption& caption) const {
-    const double k = m_frame.scale;
+    const double k = m_layout.frameScale;
     const QRectF row = m_layout.header.adjusted(14 * k, k, -std::max(14 * k, m_cornerWidth), 0);
     if (!caption.prompt.isEmpty() && !hasPromptDetail(caption))
         return paintIdleHeader(painter, row, frame, caption);
     const QString title = caption.isReplay ? replayTitleOf(frame) : titleOf(frame);
-    painter.setPen(m_style.theme.text);
-    painter.setFont(m_frame.sized(15, true));
-    const double width = paintFitted(painter, row, Qt::AlignLeft, title);
-    if (width <= 0) {
-        painter.setFont(m_frame.sized(11, true));
+    if (const QFont small = sized(11, true);
+        QFontMetricsF(small).horizontalAdvance(title) > row.width()) {
+        painter.setPen(theme().text);
+        painter.setFont(small);
         return painter.drawText(row.adjusted(0, 3, 0, 3),
             Qt::AlignVCenter | Qt::TextWordWrap | Qt::TextDontClip, title);
     }
-    painter.setFont(m_frame.sized(11.5));
-    painter.setPen(m_style.theme.secondary);
-    if (width + 16 * k + advance(painter, caption.badge) <= row.width())
-        painter.drawText(row, Qt::AlignRight | Qt::AlignVCenter, caption.badge);
+    StageScene header;
+    header.write(row, {title}, legibleSize(15 * k), {Ink::Text, -1, true});
+    header.write(row, {caption.badge}, legibleSize(11.5 * k),
+        {.align = 1, .flow = TextStyle::Flow::Continues});
+    m_shapes.paint(painter, header);
 }
 
 /// Says what the centre has no room for before the first run.
 void StagePainter::paintIdleHeader(QPainter& painter, const QRectF& room, const StageFrame& frame,
     const StageCaption& caption) const {
-    painter.setFont(m_frame.sized(12));
-    painter.setPen(m_style.theme.secondary);
+    painter.setFont(sized(12));
+    painter.setPen(theme().secondary);
     constexpr int flags = Qt::AlignLeft | Qt::AlignVCenter | Qt::TextWordWrap | Qt::TextDontClip;
     const QFontMetricsF metrics(painter.font());
     const auto fits = [&](const QString& text) { // in two lines
@@ -307,59 +272,41 @@ void StagePainter::paintPointer(QPainter& painter, const StageCaption& caption) 
     if (caption.pointedAt == noRank || node >= m_layout.cards.size())
         return;
     const CardPlace& card = m_layout.cards[node];
-    const double k = m_frame.scale, gap = 9 * std::max(k, card.scale), radius = 12 * k;
+    const double k = m_layout.frameScale, gap = 9 * std::max(k, card.scale), radius = 12 * k;
     const QRectF ring = card.rect.adjusted(-gap, -gap, gap, gap);
-    painter.setPen(QPen(m_frame.theme.text, 3 * k));
+    painter.setPen(QPen(theme().text, 3 * k));
     painter.setBrush(Qt::NoBrush);
     painter.drawRoundedRect(ring, gap, gap);
     // At the corner that looks inward: the headline stands close above.
     const QPointF middle
         = ring.center().y() < m_layout.body.center().y() ? ring.bottomLeft() : ring.topLeft();
-    painter.setBrush(m_frame.theme.text);
+    painter.setBrush(theme().text);
     painter.drawEllipse(middle, radius, radius);
-    painter.setFont(m_frame.sized(13, true));
-    painter.setPen(m_frame.theme.panel);
+    painter.setFont(sized(13, true));
+    painter.setPen(theme().panel);
     painter.drawText(QRectF(middle - QPointF(radius, radius), QSizeF(radius, radius) * 2),
         Qt::AlignCenter, caption.pointer);
 }
 
 void StagePainter::paintMoment(QPainter& painter, const StageFrame& frame,
     const StageCaption& caption, CardPictures* pictures) const {
-    painter.setRenderHint(QPainter::Antialiasing);
     if (m_scene)
-        paintScene(painter, m_frame, frame.isUnfinished ? *m_layout.scene : *m_scene, frame.at);
+        m_shapes.paint(painter, frame.isUnfinished ? *m_layout.scene : *m_scene, frame.at);
     else
-        paintNetwork(painter, frame, caption);
-    paintCuts(painter, m_style, m_layout, m_links, frame.cuts);
-    // The traffic figure holds for the full cluster only.
-    const bool withTraffic = caption.prompt.isEmpty() && !m_plain && !m_traffic.number.isEmpty()
-        && !frame.isUnfinished && frame.cuts.empty()
-        && std::ranges::none_of(
-            frame.nodes, [](const NodeFrame& node) { return node.dead || node.frozen; });
-    paintCentre(painter, frame, withTraffic);
-    for (std::size_t i = 0; i < frame.nodes.size() && i < m_layout.cards.size(); ++i) {
-        const NodeFrame& node = frame.nodes[i];
-        const bool highlighted = node.rank == caption.highlighted;
-        if (pictures)
-            pictures->paint(
-                painter, m_style, m_layout.cards[i], node, m_layout.workers, highlighted);
-        else
-            paintCard(painter, m_style, m_layout.cards[i], node, m_layout.workers, highlighted);
-    }
-    if (m_scene)
-        paintNotes(painter, m_frame, m_layout, frame);
-    else
-        paintPills(painter, m_style, m_layout, frame);
-    paintContributions(painter, frame);
-    paintWaits(painter, m_style, m_layout, frame.waits);
-    if (!caption.prompt.isEmpty())
+        paintNetwork(painter, frame);
+    paintCards(painter, frame, caption.highlighted, pictures);
+    const bool prompts = !caption.prompt.isEmpty();
+    StageLabels labels = stageLabels(frame, m_layout, prompts ? TrafficSentence() : m_traffic);
+    labels.showsSumScale = labels.showsSumScale && !prompts;
+    StageScene overlay;
+    drawLabels(overlay, m_layout, m_links, labels);
+    m_shapes.paint(painter, overlay);
+    if (prompts)
         paintPrompt(painter, caption);
-    else if (withTraffic || (m_plain && !bypassCrossesCentre(m_layout, frame)))
-        paintSumScale(painter);
     paintPointer(painter, caption);
-    if (!m_plain)
+    if (!m_layout.plain)
         paintHeader(painter, frame, caption);
-    paintKeyEnd(painter, frame, withTraffic);
+    paintKey(painter, frame, labels.showsTraffic);
 }
 
 Rank StagePainter::nodeAt(const QPointF& point) const {
@@ -386,7 +333,7 @@ void StagePainter::paintSelected(
     for (const PlacedMark& mark : marksOf(frame))
         if (mark.message->index == message) {
             painter.setBrush(Qt::NoBrush);
-            painter.setPen(QPen(m_style.theme.text, 2));
+            painter.setPen(QPen(theme().text, 2));
             painter.drawEllipse(mark.centre, mark.radius + 4, mark.radius + 4);
         }
 }
@@ -396,7 +343,7 @@ Link StagePainter::linkAt(const QPointF& point, const StageFrame& frame) const {
         if (QLineF(mark.centre, point).length() <= mark.radius + 3)
             return mark.message->link;
     Link nearest;
-    double best = 7 * m_style.scale;
+    double best = 7 * m_layout.linkScale();
     for (const Link& link : m_links)
         if (const double far = distanceToLine(m_layout.path(link), point);
             far < best && !m_layout.path(link).isNull()) {

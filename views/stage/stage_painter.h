@@ -1,13 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "views/portable/stage/stage_captions.h"
+#include "views/portable/stage/message_marks.h"
 #include "views/portable/stage/stage_facts.h"
 #include "views/portable/stage/stage_key.h"
 #include "views/stage/card_pictures.h"
-#include "views/stage/message_marks.h"
 
-#include <array>
 #include <optional>
 
 namespace ringside {
@@ -23,8 +21,8 @@ struct StageCaption {
     QString pointer; ///< the number on the ring
 };
 
-/// Draws the stage on any paint device: a widget, a picture, paper. Two layers: the ground depends
-/// on scenario, size and theme alone; the rest on the moment.
+/// Paints the scenes of the stage with their title and key, on any paint device: a widget, a
+/// picture, paper. The ground depends on scenario, size and theme alone; the rest on the moment.
 class StagePainter {
 public:
     /// `plain`: for a hall, without the title and the figures about traffic.
@@ -34,13 +32,10 @@ public:
     /// Nodes and links in place of a scene, with only the states in the key.
     void showNetwork(const Scenario&);
     /// The step that the frames belong to. Without one, a scene is drawn at rest.
-    void setStep(const Scenario&, const RoundSlice&, const SliceIndex&);
+    void setStep(const Scenario&, const RoundSlice&, const SliceIndex&, const FrameAnnotator&);
     /// Where the frame's messages are drawn.
     std::vector<PlacedMark> marksOf(const StageFrame&) const;
-    void omitFromKey(const QStringList& texts) {
-        std::erase_if(
-            m_key, [&texts](const KeyEntry& entry) { return texts.contains(entry.text); });
-    }
+    void omitFromKey(const QStringList& texts) { m_omittedKey += texts; }
     /// Leaves out the key of contributions, and their marks apart from the cross for a skipped one.
     void omitContributions();
     /// Leaves the right end of the header free for a button.
@@ -63,15 +58,11 @@ public:
     void paintSelected(QPainter&, const StageFrame&, std::size_t message) const;
 
 private:
-    void paintRacks(QPainter&) const;
-    void paintRackWords(QPainter&) const;
-    void paintNetwork(QPainter&, const StageFrame&, const StageCaption&) const;
-    void paintContributions(QPainter&, const StageFrame&) const;
-    void paintSumScale(QPainter&) const;
-    void paintTreeGround(QPainter&) const;
-    void paintTrees(QPainter&, const StageFrame&, Rank highlighted) const;
-    void paintKeyEnd(QPainter&, const StageFrame&, bool withTraffic) const;
-    void paintCentre(QPainter&, const StageFrame&, bool withTraffic) const;
+    QFont sized(double pixels, bool bold = false) const;
+    const Theme& theme() const { return m_shapes.style().theme; }
+    void paintNetwork(QPainter&, const StageFrame&) const;
+    void paintCards(QPainter&, const StageFrame&, Rank highlighted, CardPictures*) const;
+    void paintKey(QPainter&, const StageFrame&, bool withTraffic) const;
     void paintHeader(QPainter&, const StageFrame&, const StageCaption&) const;
     void paintIdleHeader(QPainter&, const QRectF&, const StageFrame&, const StageCaption&) const;
     void paintPrompt(QPainter&, const StageCaption&) const;
@@ -82,18 +73,15 @@ private:
 
     SceneContext m_context;
     StageLayout m_layout;
-    StageStyle m_style; ///< cards and marks
-    StageStyle m_frame; ///< header and legend
+    ScenePainter m_shapes;
     std::shared_ptr<const StageScene> m_scene = m_layout.scene;
-    bool m_plain;
-    bool m_marksContributions = true;
+    bool m_marksContributions = true, m_keyFollowsStep = true;
     double m_cornerWidth = 0;
     std::vector<Link> m_links;
     TrafficSentence m_traffic;
-    RackWords m_rackWords;
-    std::array<QString, 2> m_treeHeadings;
-    QString m_rackNamePattern;
+    StageScene m_ground;
     std::vector<KeyEntry> m_key;
+    QStringList m_omittedKey;
 };
 
 } // namespace ringside

@@ -248,7 +248,7 @@ void StageView::rebuild() {
 
 void StageView::giveStepTo(StagePainter& stage) const {
     static const RoundSlice none;
-    stage.setStep(m_scenario, m_plane == Plane::Lens ? *m_slice : none, m_index);
+    stage.setStep(m_scenario, m_plane == Plane::Lens ? *m_slice : none, m_index, m_annotator);
 }
 
 void StageView::paint(QPainter& painter, const QRectF& area, bool plain) const {

@@ -19,14 +19,12 @@ void paintSymbol(QPainter& painter, const Symbol& symbol, const QPointF& centre,
         }
         painter.fillPath(path, colorOf(shape.ink, theme));
     }
-    const double pixels = std::max(
-        minText, height * std::min(0.62, 1.15 * symbol.width / double(symbol.label.size())));
-    if (symbol.label.isEmpty() || pixels > 0.85 * height
-        || estimatedWidth(symbol.label, pixels) > symbol.width * height)
+    const double pixels = symbol.labelSize(height, minText);
+    if (pixels <= 0)
         return;
     painter.save();
     QFont font = painter.font();
-    font.setPixelSize(int(std::lround(pixels)));
+    font.setPixelSize(int(pixels));
     font.setWeight(QFont::DemiBold);
     painter.setFont(font);
     painter.setPen(colorOf(symbol.labelInk, theme));

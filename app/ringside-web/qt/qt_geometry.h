@@ -168,6 +168,7 @@ public:
     double y2() const { return m_to.y(); }
     double length() const { return std::hypot(x2() - x1(), y2() - y1()); }
     bool isNull() const { return m_from == m_to; }
+    QPointF pointAt(double share) const { return m_from + (m_to - m_from) * share; }
     QLineF translated(QPointF by) const { return {m_from + by, m_to + by}; }
     void translate(QPointF by) { *this = translated(by); }
 

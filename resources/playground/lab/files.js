@@ -48,15 +48,18 @@ function saveSvg(name, title, drawing, key, notes = []) {
   saveText(`${name}.svg`, new XMLSerializer().serializeToString(pen.root), 'image/svg+xml');
 }
 
-/** @type {(card: HTMLElement) => ChartKey} the key that stands in a card of the page */
-const legendKey = card => [...card.querySelectorAll('.legend > span:not([hidden])')].map(entry => [entry.lastChild?.textContent ?? '', (pen, x, y) => {
+/** @type {(entries: Iterable<Element>) => ChartKey} from the entries of a key on the page */
+const legendKey = entries => [...entries].map(entry => [entry.lastChild?.textContent ?? '', (pen, x, y) => {
   const copy = /** @type {Element} */ (entry.firstChild?.cloneNode(true));
   copy.setAttribute('x', String(x));
   copy.setAttribute('y', String(y - 7));
   pen.root.append(copy);
 }]);
 /** Computing, sending and waiting. */
-const stateKey = () => legendKey(stages[0].card).slice(0, 3);
+function stateKey() {
+  colour = lead.colours;
+  return legendKey(lead.stage.stateKey.map(item => lead.scenes.keyElement(item)));
+}
 /** @type {(title: string) => string} */
 const simulatedTitle = title => `${title} (${say.simulated})`;
 /** What the drawn runs are. */
@@ -115,7 +118,7 @@ function connectFiles(lab) {
   };
   $('svg-animation').onclick = () => {
     const stage = stages[lab.editedIndex];
-    saveSvg('animation', simulatedTitle(stage.card.querySelector('h2')?.textContent ?? ''), stage.print()[1].root, legendKey(stage.card), [runNotes()[lab.editedIndex]]);
+    saveSvg('animation', simulatedTitle(stage.card.querySelector('h2')?.textContent ?? ''), stage.print()[1].root, legendKey(stage.card.querySelectorAll('.legend > span')), [runNotes()[lab.editedIndex]]);
   };
   $('svg-timeline').onclick = () => {
     const width = 900, pen = new SvgPen(width, timelineHeight());
@@ -125,13 +128,13 @@ function connectFiles(lab) {
   $('svg-schedule').onclick = () => {
     if ($('details').hidden) $('show-details').click();
     const drawing = /** @type {SVGSVGElement | null} */ ($('schedule').querySelector('.drawing svg'));
-    if (drawing && !$('schedule').hidden) saveSvg('schedule', simulatedTitle(say.schedule), drawing, legendKey($('schedule')), runNotes());
+    if (drawing && !$('schedule').hidden) saveSvg('schedule', simulatedTitle(say.schedule), drawing, legendKey($('schedule').querySelectorAll('.legend > span')), runNotes());
     else setText($('done'), say['no-schedule']);
   };
   $('svg-chart').onclick = saveChart;
   $('svg-panel').onclick = () => {
     const drawing = /** @type {SVGSVGElement} */ ($('panel').querySelector('.drawing svg'));
-    saveSvg('workers', simulatedTitle($('headline').textContent ?? ''), drawing, legendKey($('panel')), runNotes());
+    saveSvg('workers', simulatedTitle($('headline').textContent ?? ''), drawing, [], runNotes());
   };
   $('csv-epochs').onclick = () => saveCsv('epochs');
   $('csv-nodes').onclick = () => saveCsv('nodes');

@@ -5,7 +5,7 @@
 #include "engine/scenario/schema/scenario_json.h"
 #include "tests/views/session/recorded_run.h"
 #include "views/portable/moment/stops.h"
-#include "views/stage/message_marks.h"
+#include "views/portable/stage/message_marks.h"
 
 #include <QTemporaryDir>
 #include <QTest>

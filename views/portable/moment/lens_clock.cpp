@@ -133,6 +133,16 @@ double totalOf(const std::vector<Stretch>& stretches, Stretch::Kind kind, auto v
     return sum;
 }
 
+/// How long a message wants to last on screen. A sharded model's collective is one sweep, which
+/// takes as long as two messages.
+double messageSeconds(const RoundSlice& slice, const LensSettings& settings) {
+    constexpr double messagesPerSweep = 2;
+    const bool sweeps
+        = std::ranges::count(slice.messages, MessageKind::Gathered, &MessageEvent::kind) > 0;
+    const double hops = std::max(messagesPerSweep, static_cast<double>(slice.states.size()) - 1);
+    return settings.messageSeconds * (sweeps ? messagesPerSweep / hops : 1);
+}
+
 /// Shortens the time per message where hundreds follow each other, as in tensor allreduces.
 double secondsPerMessage(
     const RoundSlice& slice, const std::vector<Stretch>& stretches, const LensSettings& settings) {
@@ -201,14 +211,6 @@ double adjustedSeconds(const Stretch& stretch, const LensSettings& settings) {
 
 } // namespace
 
-double messageSeconds(const RoundSlice& slice, const LensSettings& settings) {
-    constexpr double messagesPerSweep = 2;
-    const bool sweeps
-        = std::ranges::count(slice.messages, MessageKind::Gathered, &MessageEvent::kind) > 0;
-    const double hops = std::max(messagesPerSweep, static_cast<double>(slice.states.size()) - 1);
-    return settings.messageSeconds * (sweeps ? messagesPerSweep / hops : 1);
-}
-
 double scheduleSeconds(const RoundSlice& slice) {
     std::ptrdiff_t passes = 0;
     for (const std::vector<MemoryEvent>& rows : slice.memory)
@@ -253,11 +255,11 @@ LensClock::LensClock(const RoundSlice& slice, const LensSettings& settings)
         speed = pace(slice, stretches, settings, settings.holdSeconds * double(updates.size() + 1));
     }
     for (const Stretch& stretch : stretches) {
+        const double start = duration();
         append(stretch.from, stretch.to, adjustedSeconds(stretch, settings));
         if (stretch.kind == Stretch::Kind::AllComputing
             && stretch.seconds * speed < 0.67 * stretch.length())
-            m_folds.push_back(
-                {stretch.from, stretch.to, m_pieces.back().screenFrom, m_pieces.back().screenTo});
+            m_folds.push_back({stretch.from, stretch.to, start, duration()});
         if (std::binary_search(updates.begin(), updates.end(), stretch.to) && stretch.to < m_end)
             append(stretch.to, stretch.to, settings.holdSeconds);
     }
@@ -268,7 +270,12 @@ void LensClock::append(Time from, Time to, double seconds) {
     if (from == to && seconds <= 0)
         return;
     const double start = duration();
-    m_pieces.push_back({from, to, start, start + std::max(seconds, 0.0)});
+    const Piece piece{from, to, start, start + std::max(seconds, 0.0)};
+    if (const double speed = speedAt(start);
+        speed > 0 && std::abs(speed * seconds / (to - from).seconds() - 1) < 1e-9)
+        m_pieces.back() = {m_pieces.back().from, to, m_pieces.back().screenFrom, piece.screenTo};
+    else
+        m_pieces.push_back(piece);
 }
 
 double LensClock::duration() const {

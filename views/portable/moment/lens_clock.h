@@ -19,10 +19,6 @@ struct LensSettings {
     bool operator==(const LensSettings&) const = default;
 };
 
-/// How long a message wants to last on screen. A sharded model's collective is one sweep, which
-/// takes as long as two messages.
-double messageSeconds(const RoundSlice&, const LensSettings& = {});
-
 /// A stretch of the round in which every worker computes, shown shorter than its length.
 struct Fold {
     Time begin, end; ///< cluster time: true length = end - begin
@@ -55,11 +51,14 @@ public:
     std::optional<Fold> foldAt(double screenSeconds) const;
     const std::vector<Fold>& folds() const { return m_folds; }
 
-private:
+    /// It has one speed.
     struct Piece {
         Time from, to;
         double screenFrom = 0, screenTo = 0;
     };
+    const std::vector<Piece>& pieces() const { return m_pieces; }
+
+private:
     const Piece& pieceAt(double screenSeconds) const;
     void append(Time from, Time to, double seconds);
 

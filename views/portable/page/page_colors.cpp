@@ -14,8 +14,7 @@ std::string colours(const Theme& theme, const std::vector<ArchitectureKind>& hue
     const auto add = [&](const std::string& name, const QColor& colour) {
         text += " --" + name + ": " + colour.name().toStdString() + ';';
     };
-    const std::pair<const char*, QColor> shared[]{{"window", theme.window},
-        {"border", theme.border}, {"track", theme.track}, {"ink", theme.ink},
+    const std::pair<const char*, QColor> shared[]{{"window", theme.window}, {"ink", theme.ink},
         {"culprit", theme.culprit}, {"culprit-ink", theme.legible(theme.culprit, 4.5)},
         {"grid", theme.grid}, {"price", priceColour(theme.dark)},
         {"field-border", theme.legible(theme.border, 3.3)}};

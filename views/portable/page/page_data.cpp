@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/portable/page/page_data.h"
 
-#include "engine/scenario/cluster/topology.h"
-#include "engine/scenario/code/script_trace.h"
 #include "engine/scenario/sample_count.h"
 #include "engine/scenario/schema/json_text.h"
 #include "engine/scenario/workload.h"
@@ -12,15 +10,10 @@
 #include "views/portable/moment/stage_words.h"
 #include "views/portable/page/page_choice.h"
 #include "views/portable/page/page_packing.h"
-#include "views/portable/page/page_symbols.h"
-#include "views/portable/scene/scene.h"
-#include "views/portable/stage/stage_captions.h"
-#include "views/portable/stage/stage_facts.h"
-#include "views/portable/stage/stage_layout.h"
 
 #include <algorithm>
-#include <cmath>
 #include <numeric>
+#include <utility>
 
 namespace ringside {
 
@@ -30,118 +23,6 @@ using Json = nlohmann::json;
 
 constexpr double mostPackedBytes = 1.5e6, mostBytes = 10e6;
 constexpr std::size_t slowRounds = 10;
-
-double tenth(double value) {
-    return std::round(value * 10) / 10;
-}
-
-Json boxOf(const QRectF& box, const QPointF& origin) {
-    return Json::array({tenth(box.x() - origin.x()), tenth(box.y() - origin.y()),
-        tenth(box.width()), tenth(box.height())});
-}
-
-Json lineData(const QLineF& line, const QPointF& origin) {
-    const QLineF moved = line.translated(-origin);
-    return Json::array(
-        {tenth(moved.x1()), tenth(moved.y1()), tenth(moved.x2()), tenth(moved.y2())});
-}
-
-Json racksData(const StageLayout& layout, const QPointF& origin) {
-    Json racks = Json::array();
-    for (const RackPlace& rack : layout.racks)
-        racks.push_back(Json::array({boxOf(rack.box, origin), tenth(rack.head)}));
-    return racks;
-}
-
-/// Where each worker stands in either tree.
-Json treesData(const StageLayout& layout, const QPointF& origin) {
-    Json trees = Json::array();
-    for (const std::vector<QPointF>& discs : layout.trees) {
-        Json places = Json::array();
-        for (const QPointF& disc : discs)
-            places.push_back(
-                Json::array({tenth(disc.x() - origin.x()), tenth(disc.y() - origin.y())}));
-        if (!discs.empty())
-            trees.push_back(places);
-    }
-    return trees;
-}
-
-/// Of a split model: the cards' titles, the groups, and the lines from cards to outer lanes.
-Json gridData(const StageLayout& layout, const QPointF& origin) {
-    if (!layout.isGrid())
-        return nullptr;
-    Json titles = Json::array(), groups = Json::array(), connectors = Json::array();
-    for (const CardPlace& card : layout.cards)
-        titles.push_back(card.title.toStdString());
-    for (const GridPlaces::Group& group : layout.grid.groups)
-        groups.push_back(
-            Json::array({boxOf(group.box, origin), group.name.toStdString(), tenth(group.indent)}));
-    for (const QLineF& connector : layout.grid.connectors)
-        connectors.push_back(lineData(connector, origin));
-    Json labels = Json::array();
-    for (const GridPlaces::Label& label : layout.grid.labels)
-        labels.push_back(Json::array({boxOf(label.box, origin), label.text.toStdString()}));
-    return {{"titles", titles}, {"groups", groups}, {"labels", labels}, {"connectors", connectors},
-        {"dense", layout.grid.dense}};
-}
-
-template <typename Texts>
-Json textsData(const Texts& texts) {
-    Json list = Json::array();
-    for (const QString& text : texts)
-        list.push_back(text.toStdString());
-    return list;
-}
-
-Json metricsData(const CardMetrics& card) {
-    return Json::array({card.padding, card.nameLine, card.titleLine, card.diagramTop, card.name,
-        card.note, card.title, card.icon, card.band});
-}
-
-/// Places of everything on the stage, counted from its body's corner.
-Json layoutData(const PageRun& run, const StageLayout& layout, const std::set<Link>& used) {
-    const QPointF origin = layout.body.topLeft();
-    Json cards = Json::array(), links = Json::array(), trunks = Json::array();
-    for (const CardPlace& card : layout.cards)
-        cards.push_back(Json::array(
-            {boxOf(card.rect, origin), int(card.style), std::round(card.scale * 100) / 100,
-                metricsData(cardMetrics(card)), boxOf(layout.contributionRect(card), origin)}));
-    Json ports = Json::array();
-    for (const QLineF& port : layout.ports)
-        ports.push_back(lineData(port, origin));
-    Json reserved = Json::array();
-    for (const QRectF& rect : layout.reservedRects())
-        reserved.push_back(boxOf(rect, origin));
-    for (const QLineF& trunk : layout.trunks)
-        trunks.push_back(lineData(trunk, origin));
-    for (const Link& link : used)
-        for (const int tree : {0, 1}) {
-            const QLineF path = layout.path(link, tree).translated(-origin);
-            const bool there
-                = (layout.hasTrees() || tree == 0) && !layout.path(link, tree).isNull();
-            if (there)
-                links.push_back(Json::array({link.from, link.to, tenth(path.x1()), tenth(path.y1()),
-                    tenth(path.x2()), tenth(path.y2()), tree, int(layout.isBetweenRacks(link)),
-                    int(!run.links.contains(link))}));
-        }
-    return {{"w", layout.body.width()}, {"h", layout.body.height()}, {"cards", cards},
-        {"links", links}, {"middle", boxOf(layout.middle, origin)},
-        {"markScale", tenth(100 * layout.markScale) / 100},
-        {"dotRadius", tenth(layout.dotRadius())}, {"frameScale", layout.frameScale},
-        {"gradientRadius", tenth(layout.gradientRadius())}, {"reserved", reserved},
-        {"ring", layout.topology == Topology::Ring},
-        {"inMiddle", layout.traffic == TrafficPlace::Middle}, {"twoWay", layout.twoWay},
-        {"racks", racksData(layout, origin)}, {"trees", treesData(layout, origin)},
-        {"disc", tenth(layout.discRadius)}, {"notes", boxOf(layout.notes, origin)},
-        {"ports", ports}, {"captions", layout.scene ? textsData(layout.scene->captions) : Json()},
-        {"grid", gridData(layout, origin)}, {"trunks", trunks},
-        {"sumScale", boxOf(layout.sumScale, origin)},
-        {"sumKey", keyData({sumScaleEntry(layout.workers)})}, {"labels", layout.labelsMessages},
-        {"followed", layout.followed},
-        {"mesh", layout.topology == Topology::Mesh && layout.ports.empty()},
-        {"key", keyData(stageKey(run.scenario(), layout))}};
-}
 
 /// How much has been kept, packed and not. Pieces are packed by themselves to count them: what one
 /// could share with those before it lies out of deflate's sight.
@@ -210,7 +91,7 @@ std::map<std::size_t, std::string> keptRounds(PageRounds& encoder,
     const std::function<bool(double)>& goesOn) {
     std::map<std::size_t, std::string> kept;
     PageRoom room(share);
-    std::size_t countedScenes = 0;
+    std::size_t counted = 0;
     for (const std::size_t index : order) {
         if (!goesOn(std::max(room.used(), double(kept.size()) / double(order.size()))))
             throw PageStopped();
@@ -219,9 +100,9 @@ std::map<std::size_t, std::string> keptRounds(PageRounds& encoder,
         std::string text = encoder.encode(index);
         if (text.empty())
             continue;
-        room.add(text);
-        while (countedScenes < encoder.scenes().size())
-            room.add(encoder.scenes()[countedScenes++]);
+        const std::string& contents = encoder.contents().elements();
+        room.add(text + contents.substr(std::exchange(counted, contents.size()))
+            + encoder.scenes().takeGrowth());
         kept.emplace(index, std::move(text));
     }
     return kept;
@@ -266,34 +147,19 @@ Json nodeNames(const PageRun& run) {
     return names;
 }
 
-Json factsOf(const PageRun& run, const PageRounds& rounds) {
-    const RackWords links = rackWords(run.scenario());
-    const TrafficSentence traffic = trafficSentence(run.scenario());
-    Json layouts = Json::array();
-    for (const StageLayout& layout : rounds.layouts())
-        layouts.push_back(layoutData(run, layout, rounds.links()));
+Json factsOf(const PageRun& run, PageRounds& rounds) {
     return {{"name", architectureName(run.scenario()).toStdString()},
         {"short",
             (run.name.isEmpty() ? capital(architectureShortName(run.scenario())) : run.name)
                 .toStdString()},
-        {"workers", run.workers()}, {"names", nodeNames(run)}, {"layouts", layouts},
-        {"traffic",
-            {traffic.before.toStdString(), traffic.number.toStdString(),
-                trafficCaption(traffic).toStdString()}},
-        {"links", textsData(std::array{links.inside, links.between, links.note})},
-        {"rackName", rackNamePattern(run.scenario()).toStdString()},
-        {"headings", textsData(treeHeadings(run.scenario()))},
-        {"gradientBytes", gradientBytes(run.scenario())},
-        {"secondsPerByte", SliceIndex({}, run.scenario()).secondsPerByte},
-        {"words", rounds.words()}, {"looks", rounds.looks()}, {"unit", rounds.unit()},
+        {"workers", run.workers()}, {"names", nodeNames(run)}, {"stage", rounds.animation().json()},
+        {"handsIn", run.contributions.isEager()}, {"unit", rounds.unit()},
         {"count", run.store.rounds().back().step + 1}, {"ends", epochEnds(run)},
         {"marks", changeData(run, rounds)}, {"length", rounds.units(run.length())},
         {"learning", learningData(run, rounds)}, {"accuracy", !isRegression(run.scenario())},
         {"stopped", run.unfinished.has_value()},
         {"script", !supports(run.scenario(), Capability::Epochs)},
-        {"deciding", run.result ? decidingData(*run.result) : Json()},
-        {"bars", run.result ? barsData(*run.result) : Json()},
-        {"waits", run.result ? waitsData(*run.result, run.contributions.isEager()) : Json()},
+        {"panel", panelData(run, rounds.scenes())},
         {"epochs", run.result ? epochsData(*run.result, run.store) : Json()}};
 }
 
@@ -305,10 +171,8 @@ PageData pageData(const PageRun& run, const PageRequest& request, double share,
     const auto kept = keptRounds(encoder, wantedRounds(run, request), share, goesOn);
     PageData data{jsonText(factsOf(run, encoder)), kept.size()};
     data.json.pop_back(); // the closing brace
-    data.json += ",\"scenes\":[";
-    for (const std::string& scene : encoder.scenes())
-        data.json.append(data.json.back() == '[' ? "" : ",").append(scene);
-    data.json += "],\"rounds\":[";
+    data.json += ",\"scenes\":" + encoder.scenes().json() + ",\"contents\":["
+        + encoder.contents().elements() + "],\"rounds\":[";
     for (const auto& [index, text] : kept)
         data.json += text + ',';
     if (!kept.empty())
@@ -331,8 +195,8 @@ void PageContent::add(const std::string& run, std::size_t hue) {
 }
 
 std::string PageContent::json(const std::string& more) const {
-    return "{\"text\":" + m_text + ",\"symbols\":" + jsonText(sharedSymbols()) + ",\"hues\":["
-        + m_hues + "],\"runs\":[" + m_runs + ']' + more + '}';
+    return "{\"text\":" + m_text + ",\"inks\":" + jsonText(Json(inkNames)) + ",\"hues\":[" + m_hues
+        + "],\"runs\":[" + m_runs + ']' + more + '}';
 }
 
 } // namespace ringside

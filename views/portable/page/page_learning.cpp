@@ -17,20 +17,15 @@ nlohmann::json learningJson(const NamedPicture& named) {
         return nullptr;
     const LearningScene learning = learningScene(named, {760, 470});
     const auto milliseconds = [](Time time) { return std::llround(1e3 * time.seconds()); };
-    std::vector<std::string> words{""};
-    const auto numberOf = [&words](const QString& text) {
-        const std::string word = text.toStdString();
-        const auto number = std::ranges::find(words, word) - words.begin();
-        if (number == std::ssize(words))
-            words.push_back(word);
-        return static_cast<int>(number);
-    };
-    const std::string shapes
-        = sceneJson(learning.scene, {.end = learning.end}, milliseconds, numberOf);
-    nlohmann::json json{{"shapes", parsedJson(shapes)}, {"words", words},
-        {"width", learning.scene.area.width()}, {"height", learning.scene.area.height()},
-        {"start", milliseconds(learning.start)}, {"end", milliseconds(learning.end)},
-        {"still", milliseconds(learning.slides.back())},
+    PageScenes scenes;
+    PageTimes times(milliseconds);
+    const std::vector<SceneUse> uses
+        = scenes.uses({learning.scene}, {{}, learning.end + Time::fromSeconds(1)});
+    times.add(uses);
+    nlohmann::json json{{"scenes", parsedJson(scenes.json())}, {"times", times.sortedJson()},
+        {"uses", times.usesJson(uses)}, {"width", learning.scene.area.width()},
+        {"height", learning.scene.area.height()}, {"start", milliseconds(learning.start)},
+        {"end", milliseconds(learning.end)}, {"still", milliseconds(learning.slides.back())},
         {"description", (named.title() + QStringLiteral(". ") + named.description()).toStdString()},
         {"keys",
             QCoreApplication::translate(

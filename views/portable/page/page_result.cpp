@@ -3,14 +3,17 @@
 
 #include "engine/answer/run_baseline.h"
 #include "engine/answer/short_simulation.h"
-#include "engine/words/number_text.h"
 #include "views/portable/moment/stall.h"
-#include "views/portable/page/page_rounds.h"
+#include "views/portable/page/page_run.h"
 #include "views/portable/page/page_scene.h"
 #include "views/portable/panel/panel_choice.h"
+#include "views/portable/panel/worker_rows.h"
 #include "views/portable/scene/deciding_scene.h"
 #include "views/portable/scene/step_bars_scene.h"
 
+#include <nlohmann/json.hpp>
+
+#include <array>
 #include <cmath>
 
 namespace ringside {
@@ -57,10 +60,27 @@ Json pairInks(const SetupAnswer& answer) {
     return Json::array({baselineInks(answer), setupInks(answer.own.colour, false)});
 }
 
-Json shapesOf(const StageScene& scene, NumberedValues<std::string>& words) {
-    return Json::parse(sceneJson(
-        scene, {}, [](Time) { return 0; },
-        [&words](const QString& text) { return words.of(text.toStdString()); }));
+constexpr std::array panelWidths{680.0, 460.0, 370.0};
+constexpr double panelLine = 1.3 * minTextPixels;
+
+/// `draw(width)` returns the panel's scene for that width.
+int panelItem(PageScenes& scenes, const QString& description, const auto& draw) {
+    std::vector<StageScene> versions;
+    for (const double width : panelWidths)
+        versions.push_back(draw(width));
+    return scenes.item(scenes.group(versions), description);
+}
+
+Json barsData(const PageResult& result, const StepBars& bars, PageScenes& scenes) {
+    const StepBarsMoment moment{.omitsBars = result.baselineStep().has_value()};
+    const double height = stepBarsLines(moment.omitsBars).second * panelLine;
+    Json cursors;
+    const int item = panelItem(scenes, stepBarsDescription(bars), [&](double width) {
+        const auto [scene, bar] = stepBarsScene(bars, moment, {0, 0, width, height}, minTextPixels);
+        cursors.push_back({bar.x(), bar.y(), bar.width(), bar.height()});
+        return scene;
+    });
+    return {{"item", item}, {"height", height}, {"cursors", cursors}, {"seconds", bars[1].seconds}};
 }
 
 } // namespace
@@ -100,62 +120,42 @@ SceneContext PageResult::contextFrom(SceneContext context) const {
     return context;
 }
 
-Json decidingData(const PageResult& result) {
-    constexpr double textSize = minTextPixels, width = 370, switchWidth = 80;
-    const DecidingComparison& deciding = result.answer.deciding;
-    if (deciding.isEmpty() || (!result.bars && !result.waits))
-        return nullptr;
-    const double height = decidingHeight * StageScene{.textSize = textSize}.lineHeight();
-    NumberedValues<std::string> words;
-    words.of({});
-    const Json scene
-        = shapesOf(decidingScene(deciding, {0, 0, width, height}, textSize, switchWidth), words);
-    return {{"h", height}, {"scene", scene}, {"words", words.values()},
-        {"inks", pairInks(result.answer)}, {"description", deciding.text().toStdString()}};
+Json panelData(const PageRun& run, PageScenes& scenes) {
+    constexpr double switchWidth = 80, height = decidingHeight * panelLine;
+    Json panel{{"widths", panelWidths}};
+    if (!run.result || (!run.result->bars && !run.result->waits))
+        return panel;
+    const PageResult& result = *run.result;
+    panel["inks"] = pairInks(result.answer);
+    if (result.bars)
+        panel["bars"] = barsData(result, *result.bars, scenes);
+    if (result.waits)
+        panel["rows"] = rowsData(run, -1, scenes);
+    if (const DecidingComparison& deciding = result.answer.deciding; !deciding.isEmpty())
+        panel["deciding"]
+            = {{"height", height}, {"item", panelItem(scenes, deciding.text(), [&](double width) {
+                                        return decidingScene(deciding, {0, -height, width, height},
+                                            minTextPixels, switchWidth);
+                                    })}};
+    return panel;
 }
 
-Json barsData(const PageResult& result) {
-    constexpr double textSize = minTextPixels;
-    if (!result.bars)
-        return nullptr;
-    const StepBars& bars = *result.bars;
-    const StepBarsMoment moment{.omitsBars = result.baselineStep().has_value()};
-    const double height
-        = stepBarsLines(moment.omitsBars).second * StageScene{.textSize = textSize}.lineHeight();
-    NumberedValues<std::string> words;
-    words.of({});
-    Json layouts = Json::array();
-    for (const double width : {460.0, 370.0}) {
-        const auto [scene, bar] = stepBarsScene(bars, moment, {0, 0, width, height}, textSize);
-        layouts.push_back({{"w", width}, {"h", height}, {"scene", shapesOf(scene, words)},
-            {"bar", {bar.x(), bar.y(), bar.width(), bar.height()}}});
-    }
-    return {{"layouts", layouts}, {"words", words.values()}, {"seconds", bars[1].seconds},
-        {"inks", pairInks(result.answer)},
-        {"description", stepBarsDescription(bars).toStdString()}};
-}
-
-Json waitsData(const PageResult& result, bool hasContributions) {
-    constexpr int maxRows = 10, summaryRows = 6;
-    if (!result.waits)
-        return nullptr;
-    const WaitRows& waits = *result.waits;
-    const auto workers = static_cast<int>(waits.workers.size());
-    std::function<bool(Rank)> hasUnusualMark;
-    if (hasContributions)
-        hasUnusualMark = [](Rank) { return false; };
-    Json rows = Json::array(), headings = Json::array();
-    for (const WorkerWait& row :
-        waits.chosen(workers <= maxRows ? workers : summaryRows, hasUnusualMark))
-        rows.push_back({{"rank", row.rank}, {"name", row.name.toStdString()},
-            {"own", fourDecimals(row.seconds / waits.fullBar)},
-            {"other", fourDecimals(row.baselineSeconds / waits.fullBar)},
-            {"text", waits.comparedText(row).toStdString()}, {"isStraggler", row.isStraggler},
-            {"description", waits.description(row).toStdString()}});
-    for (const QString& heading : waits.headings())
-        headings.push_back(heading.toStdString());
-    return {{"rows", rows}, {"headings", headings},
-        {"baseline", waits.baselineTexts().value(0).toStdString()}};
+Json rowsData(const PageRun& run, Step step, PageScenes& scenes) {
+    constexpr double maxHeight = 13 * panelLine;
+    const WaitRows waits
+        = run.result && run.result->waits ? *run.result->waits : WaitRows::unknown(run.workers());
+    const auto rows = [&](double width) {
+        return WorkerRows(waits, run.contributions, step, WorkerRows::Marks::Around,
+            {0, 0, width, maxHeight}, minTextPixels);
+    };
+    Json columns;
+    const WorkerRows widest = rows(panelWidths.front());
+    const int item = panelItem(scenes, widest.description(), [&](double width) {
+        const auto [first, count, left, pitch] = rows(width).markColumns();
+        columns.push_back({first, count, std::round(left), pitch});
+        return rows(width).scene();
+    });
+    return {{"item", item}, {"height", std::ceil(widest.height())}, {"columns", columns}};
 }
 
 Json epochsData(const PageResult& result, const RunStore& store) {

@@ -11,6 +11,7 @@
 
 namespace ringside {
 
+class PageScenes;
 struct PageRun;
 
 /// What the Run tab shows beside its picture: the panel, and the chart *Epochs*.
@@ -34,9 +35,9 @@ PageResult pageResult(
 
 // The data of resources/page/panel.js and epochs_chart.js. Each is null if that part is missing.
 
-nlohmann::json decidingData(const PageResult&);
-nlohmann::json barsData(const PageResult&);
-nlohmann::json waitsData(const PageResult&, bool hasContributions);
+nlohmann::json panelData(const PageRun&, PageScenes&);
+/// The rows of workers, with their contributions around that step unless it is negative.
+nlohmann::json rowsData(const PageRun&, Step, PageScenes&);
 nlohmann::json epochsData(const PageResult&, const RunStore&);
 
 } // namespace ringside

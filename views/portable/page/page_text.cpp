@@ -1,9 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/portable/page/page_text.h"
 
-#include "views/portable/moment/stage_words.h"
-#include "views/portable/stage/stage_captions.h"
-
 #include <QLocale>
 
 namespace ringside {
@@ -24,7 +21,6 @@ constexpr PagePhrase frameWords[]{
     {"schedule", QT_TRANSLATE_NOOP("PageText", "Schedule")},
     {"memory-over-time", QT_TRANSLATE_NOOP("PageText", "Memory over time")},
     {"charts", QT_TRANSLATE_NOOP("PageText", "Charts")},
-    {"contributions", QT_TRANSLATE_NOOP("PageText", "Contributions")},
     {"moments", QT_TRANSLATE_NOOP("PageText", "Bookmarks")},
     {"accuracy", QT_TRANSLATE_NOOP("PageText", "Test accuracy")},
     {"loss", QT_TRANSLATE_NOOP("PageText", "Test loss")},
@@ -51,7 +47,8 @@ constexpr PagePhrase frameWords[]{
     {"link", QT_TRANSLATE_NOOP("PageText", "Copy a link to this moment")},
     {"no-scripts",
         QT_TRANSLATE_NOOP("PageText",
-            "Scripts are disabled in this preview, so the animation repeats a single step. To play "
+            "Scripts are disabled in this preview, so the animation repeats some moments of one "
+            "step. To play "
             "the whole run, open the file in a browser. On an iPhone or iPad, the file must be "
             "served from a website.")},
 };
@@ -76,8 +73,6 @@ constexpr PagePhrase playerWords[]{
     {"speed", QT_TRANSLATE_NOOP("PageText", "Speed")},
     {"space", QT_TRANSLATE_NOOP("PageText", "Space")},
 
-    {"moving", QT_TRANSLATE_NOOP("PageText", "%1 in transit from %2 to %3.")},
-    {"cut", QT_TRANSLATE_NOOP("PageText", "The link between %1 and %2 is cut.")},
     {"copied", QT_TRANSLATE_NOOP("PageText", "Link copied.")},
     {"old",
         QT_TRANSLATE_NOOP("PageText",
@@ -95,8 +90,6 @@ constexpr PagePhrase chartDescriptions[]{
     {"straggler", QT_TRANSLATE_NOOP("PageText", "%1 is a straggler.")},
     {"learning-result", QT_TRANSLATE_NOOP("PageText", "From %1 at %2 to %3 at %4.")},
     {"epoch-result", QT_TRANSLATE_NOOP("PageText", "Epochs finished after %1: %2.")},
-    {"contribution-counts",
-        QT_TRANSLATE_NOOP("PageText", "Steps %1 to %2: %3 fresh, %4 stale, %5 skipped.")},
     {"timeline-keys",
         QT_TRANSLATE_NOOP("PageText",
             "The up and down arrow keys read the rows. The left and right arrow keys move by one "
@@ -113,10 +106,6 @@ PagePhrases pagePhrases() {
         phrases[phrase.name] = PageText::tr(phrase.text);
     for (const PagePhrase& phrase : chartDescriptions)
         phrases[phrase.name] = PageText::tr(phrase.text);
-    // Labels that the GUI shows too use its translations.
-    phrases.insert({{"traffic", StageText::tr("%1 %2 per step")}, {"waited", waitedCaption()},
-        {"gradient", StageText::tr("gradient")}, {"residual", StageText::tr("residual")},
-        {"dropped", StageText::tr("dropped")}});
     phrases["decimal"] = QLocale().decimalPoint();
     phrases["thousands"] = QStringLiteral("%L1").arg(1000).mid(1).chopped(3); // what separates them
     return phrases;

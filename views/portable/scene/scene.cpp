@@ -31,6 +31,10 @@ void StageScene::box(const QRectF& rect, Ink ink, Lifetime lifetime) {
         add({SceneShape::Kind::Box, ink, rect, lifetime});
 }
 
+void StageScene::roundedBox(const QRectF& rect, Ink ink, double radius, double strength) {
+    add({.ink = ink, .rect = rect, .radius = radius, .strength = strength});
+}
+
 void StageScene::growingBox(const QRectF& rect, Ink ink, Lifetime growth, Time until) {
     if (constexpr double visibleGrowth = 2; rect.width() > visibleGrowth)
         add({SceneShape::Kind::Box, ink, columnsOf(rect, 1, 0, 0), growth, 0, rect});
@@ -55,9 +59,41 @@ double StageScene::fittingSize(const QString& words, const QSizeF& room) const {
 
 void StageScene::text(
     const QRectF& rect, const QStringList& alternatives, TextStyle style, Lifetime lifetime) {
-    for (const QString& words : alternatives)
-        if (const double size = fittingSize(words, rect.size()); size > 0)
-            return add({SceneShape::Kind::Text, style.ink, rect, lifetime, size, {}, words, style});
+    for (qsizetype first = 0; first < alternatives.size(); ++first)
+        if (const double size = fittingSize(alternatives.value(first), rect.size()); size > 0)
+            return add({.kind = SceneShape::Kind::Text,
+                .ink = style.ink,
+                .rect = rect,
+                .lifetime = lifetime,
+                .size = size,
+                .text = alternatives.value(first),
+                .style = style,
+                .shorterTexts = alternatives.mid(first + 1)});
+}
+
+void StageScene::write(
+    const QRectF& rect, const QStringList& alternatives, double pixels, TextStyle style) {
+    if (!alternatives.value(0).isEmpty())
+        add({.kind = SceneShape::Kind::Text,
+            .ink = style.ink,
+            .rect = rect,
+            .size = pixels,
+            .text = alternatives.first(),
+            .style = style,
+            .shorterTexts = alternatives.mid(1)});
+}
+
+void StageScene::symbol(
+    const Symbol& symbol, const QPointF& centre, double height, double minText) {
+    const QRectF rect = centredOn(centre, {symbol.width * height, height});
+    for (const SymbolShape& part : symbol.shapes)
+        if (!part.polygons.empty())
+            add({.kind = SceneShape::Kind::Polygon,
+                .ink = part.ink,
+                .rect = rect,
+                .polygons = part.polygons});
+    if (const double pixels = symbol.labelSize(height, minText); pixels > 0)
+        write(rect, {symbol.label}, pixels, {symbol.labelInk, 0, true});
 }
 
 void StageScene::image(
@@ -74,9 +110,39 @@ void StageScene::image(
 void StageScene::message(std::size_t index, Mark mark, const QLineF& path, const QSizeF& size,
     const QString& label, Lifetime lifetime) {
     const double pixels = fittingSize(label, size + QSizeF(-2, -2));
-    add({mark == Mark::Square ? SceneShape::Kind::Tile : SceneShape::Kind::Pill, Ink::Sending,
-        centredOn(path.p1(), size), lifetime, pixels, centredOn(path.p2(), size),
-        pixels > 0 ? label : QString(), {Ink::OnSending, 0, true}, index});
+    add({.kind = mark == Mark::Square ? SceneShape::Kind::Tile : SceneShape::Kind::Pill,
+        .ink = Ink::Sending,
+        .rect = centredOn(path.p1(), size),
+        .lifetime = lifetime,
+        .size = pixels,
+        .endRect = centredOn(path.p2(), size),
+        .text = pixels > 0 ? label : QString(),
+        .style = {Ink::OnSending, 0, true},
+        .message = index,
+        .heading = path.isNull() ? QPointF() : (path.p2() - path.p1()) / path.length()});
+}
+
+SceneShape lineShape(
+    SceneShape::Kind kind, const QLineF& ends, Ink ink, double width, double strength) {
+    return {.kind = kind,
+        .ink = ink,
+        .rect = {ends.p1(), ends.p2()},
+        .size = width,
+        .strength = strength};
+}
+
+double legibleSize(double pixels) {
+    return std::round(std::max(minTextPixels, pixels));
+}
+
+std::vector<SceneShape> tweened(std::vector<SceneShape> from, const std::vector<SceneShape>& to) {
+    for (std::size_t i = 0; i < std::min(from.size(), to.size()); ++i) {
+        if (from[i].rect.topLeft() != to[i].rect.topLeft()
+            || from[i].rect.bottomRight() != to[i].rect.bottomRight())
+            from[i].endRect = to[i].rect;
+        from[i].arcGrowth = to[i].arcLength - from[i].arcLength;
+    }
+    return from;
 }
 
 QRectF columnsOf(const QRectF& rect, double parts, double first, double count) {

@@ -21,18 +21,40 @@ struct Lifetime {
     Lifetime within(const Lifetime& other) const {
         return {std::max(from, other.from), std::min(until, other.until)};
     }
+    bool operator==(const Lifetime&) const = default;
 };
 
 struct TextStyle {
+    /// Texts of a run share a line. Each takes its real width from the end that it is aligned to,
+    /// and one that `Continues` has only what the previous ones have left. A paragraph `Wraps`.
+    enum class Flow : std::uint8_t { Starts, Continues, Wraps };
+
     Ink ink = Ink::Secondary;
     int align = 0; ///< -1 left, 0 centre, 1 right
     bool bold = false;
+    Flow flow = Flow::Starts;
 };
 
+/// Painters fit a text to its box. They take the first wording that fits in a font of at least
+/// this fraction of its size, else the first that fits when condensed that much, else none.
+inline constexpr double minTextScale = 0.6, minTextCondensing = 0.8;
+
 struct SceneShape {
-    /// resources/page/scene.js uses these numbers. A line runs along its rectangle's diagonal.
-    /// The text of an image has one hexadecimal opacity per pixel of a square.
-    enum class Kind : std::uint8_t { Box, Outline, Line, Text, Tile, Pill, Image };
+    /// resources/page/scene.js uses these numbers.
+    enum class Kind : std::uint8_t {
+        Box, ///< `size` is the width of the outline that a pale fill gets
+        Outline, ///< inside its rectangle
+        Line, ///< along its rectangle's diagonal
+        FlatLine,
+        DashedLine,
+        Arc, ///< inside the circle that its rectangle bounds
+        Polygon,
+        Image, ///< its text has one hexadecimal opacity per pixel of a square
+        Text,
+        Label, ///< a text on a plate, which is `radius` wider on either side
+        Tile, ///< a square message
+        Pill ///< a round message
+    };
 
     Kind kind = Kind::Box;
     Ink ink = Ink::Text;
@@ -44,6 +66,15 @@ struct SceneShape {
     TextStyle style;
     std::optional<std::size_t> message; ///< index into RoundSlice::messages
     double sizeChange = 0; ///< added at a constant speed until the lifetime ends
+    double radius = 0; ///< of its corners
+    double strength = 1; ///< below 1, the ink is mixed with the panel's colour
+    QPointF heading = {}; ///< a unit vector, for a tip that points where a message goes
+    double arcStart = 0, arcLength = 0, arcGrowth = 0; ///< in turns, clockwise from the top
+    /// From the rectangle's centre, in units of its height. They are filled by the even-odd rule.
+    std::vector<std::vector<QPointF>> polygons = {};
+    QStringList shorterTexts = {};
+
+    bool changes() const { return endRect || sizeChange != 0 || arcGrowth != 0; }
 
     QRectF rectAt(Time) const;
     double sizeAt(Time) const;
@@ -68,12 +99,18 @@ struct StageScene {
     /// Ignores a shape that is never visible.
     void add(SceneShape);
     void box(const QRectF&, Ink, Lifetime = {});
+    /// Unlike box(), it is kept while it is empty, so that it can grow.
+    void roundedBox(const QRectF&, Ink, double radius, double strength = 1);
     /// Grows from its left edge during `growth`, and stays until `until`.
     void growingBox(const QRectF&, Ink, Lifetime growth, Time until = Time::max());
     void outline(const QRectF&, Ink, double width, Lifetime = {});
     void line(const QLineF&, Ink, double width, Lifetime = {});
-    /// Writes the first of the alternatives that fits at a legible size, or nothing.
+    /// In the scene's font size. Alternatives that would not fit in a typical font are left out.
     void text(const QRectF&, const QStringList& alternatives, TextStyle = {}, Lifetime = {});
+    /// In a font of that many pixels. The painter alone chooses among the alternatives.
+    void write(const QRectF&, const QStringList& alternatives, double pixels, TextStyle);
+    void symbol(
+        const Symbol&, const QPointF& centre, double height, double minText = minTextPixels);
     /// Its opacity goes from `from` to `to`, which are fractions.
     void image(const QRectF&, const QString& pixels, Ink, double from, double to, Lifetime = {});
     /// A mark whose centre travels along `path`. Weights and activations are square, and gradients
@@ -85,6 +122,12 @@ private:
     /// 0 if the text does not fit.
     double fittingSize(const QString&, const QSizeF& room) const;
 };
+
+SceneShape lineShape(SceneShape::Kind, const QLineF&, Ink, double width, double strength = 1);
+/// A font size in whole pixels that is large enough for a projector.
+double legibleSize(double pixels);
+/// The shapes of `from`, which become those of `to` during their lifetime. Both have the same ones.
+std::vector<SceneShape> tweened(std::vector<SceneShape> from, const std::vector<SceneShape>& to);
 
 inline Lifetime transitOf(const MessageEvent& message) {
     return {message.start, message.delivered};

@@ -89,11 +89,10 @@ private:
         const Ink ink = side == 0 ? Ink::Baseline : Ink::Setup;
         const QString marked
             = side == 0 ? StepBarsText::tr("%1 (baseline)").arg(bar.name) : bar.name;
-        const double name = std::min(widthOf(marked), head.width());
-        m_scene.text({head.topLeft(), QSizeF(name, head.height())},
+        m_scene.text(head,
             {marked, side == 0 ? StepBarsText::tr("Baseline") : StepBarsText::tr("This setup")},
             {ink, -1, true});
-        m_scene.text(head.adjusted(name + 0.4 * m_line, 0, 0, 0), {barNote(bar)}, {.align = -1});
+        m_scene.text(head, {barNote(bar)}, {.align = -1, .flow = TextStyle::Flow::Continues});
         m_scene.text({QPointF(box.right() + 0.4 * m_line, box.top()),
                          QSizeF(widthOf(durationText(bar.seconds)), box.height())},
             {durationText(bar.seconds)}, {ink, -1, true});

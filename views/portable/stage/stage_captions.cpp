@@ -54,10 +54,6 @@ std::array<QString, 2> treeHeadings(const Scenario& scenario) {
         StageText::tr("First half of the gradient"), StageText::tr("Second half of the gradient")};
 }
 
-QString waitedCaption() {
-    return StageText::tr("waited in this step");
-}
-
 QString badgeText(const NodeFrame& node) {
     return !node.culprit || node.frozen ? QString() : node.tag.isEmpty() ? node.damage : node.tag;
 }

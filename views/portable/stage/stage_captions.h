@@ -20,8 +20,6 @@ RackWords rackWords(const Scenario&);
 /// Above the two trees of a double tree.
 std::array<QString, 2> treeHeadings(const Scenario&);
 
-QString waitedCaption();
-
 /// Above the card of a straggler, or of the worker that arrived last; otherwise empty.
 QString badgeText(const NodeFrame&);
 /// Below a card: its role in this round, its machine, or that it has rejoined.

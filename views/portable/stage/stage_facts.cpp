@@ -132,6 +132,10 @@ TrafficSentence trafficSentence(const Scenario& scenario) {
     return {who, number(sent), perStep(sent)};
 }
 
+QString trafficText(const TrafficSentence& traffic) {
+    return StageText::tr("%1 %2 per step").arg(traffic.before, traffic.number);
+}
+
 QString trafficCaption(const TrafficSentence& traffic) {
 
     return traffic.toServer ? StageText::tr("into the server, per step")
@@ -243,9 +247,17 @@ QString nodeInWords(const NodeFrame& node) {
     if (node.activations)
         words += QStringLiteral(", ")
             + StageText::tr("%1 stored").arg(node.activations->microbatches);
-    if (!node.buffer.isEmpty())
-        words += QStringLiteral(", ") + node.buffer;
+    if (const QString held = node.leftOver ? leftOverWords(node) : node.buffer; !held.isEmpty())
+        words += QStringLiteral(", ") + held;
     return words;
+}
+
+QString cutText(const QString& one, const QString& other) {
+    return StageText::tr("The link between %1 and %2 is cut.").arg(one, other);
+}
+
+QString transitText(const QString& label, const QString& from, const QString& to) {
+    return StageText::tr("%1 in transit from %2 to %3.").arg(label, from, to);
 }
 
 QString stageInWords(const StageFrame& frame, const Scenario& scenario) {
@@ -257,12 +269,10 @@ QString stageInWords(const StageFrame& frame, const Scenario& scenario) {
     for (const NodeFrame& node : frame.nodes)
         sentences << StageText::tr("%1: %2").arg(longName(node, workers), nodeInWords(node)) + u'.';
     for (const Link& cut : frame.cuts)
-        sentences << StageText::tr("The link between %1 and %2 is cut.")
-                         .arg(longName(cut.from, workers), longName(cut.to, workers));
+        sentences << cutText(longName(cut.from, workers), longName(cut.to, workers));
     for (const MessageFrame& message : frame.messages)
-        sentences << StageText::tr("%1 in transit from %2 to %3.")
-                         .arg(message.label, longName(message.link.from, workers),
-                             longName(message.link.to, workers));
+        sentences << transitText(message.label, longName(message.link.from, workers),
+            longName(message.link.to, workers));
     return sentences.join(u' ');
 }
 

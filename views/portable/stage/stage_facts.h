@@ -16,6 +16,8 @@ struct TrafficSentence {
 /// From the model's equation: payload is the same in every run of the scenario.
 TrafficSentence trafficSentence(const Scenario&);
 
+/// "each worker sends 81.6 kB per step".
+QString trafficText(const TrafficSentence&);
 /// Below the number alone: "per worker and step".
 QString trafficCaption(const TrafficSentence&);
 
@@ -28,6 +30,8 @@ QString linkFacts(Link, const StageFrame&, int workers);
 
 /// What a node does: "computing, 68 %, slow".
 QString nodeInWords(const NodeFrame&);
+QString cutText(const QString& one, const QString& other);
+QString transitText(const QString& label, const QString& from, const QString& to);
 /// The whole picture in words, for screen readers.
 QString stageInWords(const StageFrame&, const Scenario&);
 

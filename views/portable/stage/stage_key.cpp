@@ -4,6 +4,7 @@
 #include "engine/scenario/code/script_trace.h"
 #include "engine/scenario/transformer/transformer.h"
 #include "engine/scenario/workload.h"
+#include "views/portable/moment/frame_annotator.h"
 #include "views/portable/moment/presenter.h"
 #include "views/portable/moment/script_presenter.h"
 #include "views/portable/moment/stage_words.h"
@@ -92,16 +93,35 @@ KeyEntries scriptKey(const ScriptTrace& script) {
 
 /// At most five entries. A picture's own marks come first, and then yellow, because the title
 /// already says who computes and sends.
-KeyEntries withStates(KeyEntries own) {
+KeyEntries withStates(KeyEntries own, const QStringList& absent) {
     constexpr std::size_t maxEntries = 5;
+    const auto isAbsent
+        = [&](const KeyEntry& entry) { return std::ranges::contains(absent, entry.text); };
+    std::erase_if(own, isAbsent);
     own.resize(std::min(own.size(), maxEntries - 1));
     KeyEntries key = stateKey();
-    if (own.size() + key.size() > maxEntries)
-        key.erase(key.begin() + 1);
-    if (own.size() + key.size() > maxEntries)
-        key.erase(key.begin());
+    std::erase_if(key, isAbsent);
+    for (const Activity dropped : {Activity::Sending, Activity::Computing})
+        if (own.size() + key.size() > maxEntries)
+            std::erase_if(
+                key, [&](const KeyEntry& entry) { return entry.text == activityWord(dropped); });
     key.insert(key.end(), own.begin(), own.end());
     return key;
+}
+
+/// Those that the nodes have at some moment of the step.
+std::set<Activity> activitiesIn(const RoundSlice& slice, const SliceIndex& index) {
+    std::set<Activity> activities;
+    for (Rank rank = 0; const std::vector<StateEvent>& states : slice.states) {
+        forEachState(
+            states, {slice.round.begin, slice.round.end}, [&](NodeState state, Lifetime part) {
+                activities.insert(NodeFrame{
+                    .state = state, .steadyState = index.steady.replacementAt(rank, part.from)}
+                        .activity());
+            });
+        ++rank;
+    }
+    return activities;
 }
 
 } // namespace
@@ -129,7 +149,8 @@ KeyEntry cutLinkEntry() {
     return {crossSymbol(Ink::Straggler), StageText::tr("cut link")};
 }
 
-std::vector<KeyEntry> stageKey(const Scenario& scenario, CardStyle style) {
+std::vector<KeyEntry> stageKey(
+    const Scenario& scenario, CardStyle style, const QStringList& absent) {
     KeyEntries key;
     const auto append
         = [&](const KeyEntries& more) { key.insert(key.end(), more.begin(), more.end()); };
@@ -138,7 +159,7 @@ std::vector<KeyEntry> stageKey(const Scenario& scenario, CardStyle style) {
     if (style == CardStyle::Disc) {
         append(contributionKey(scenario));
         append({{dotSymbol(Ink::Sending), StageText::tr("message")}});
-        return withStates(key);
+        return withStates(key, absent);
     }
     const bool hasDiagrams = style < CardStyle::Words;
     if (splitsModel(executedKind(scenario)) && rackSize(scenario) < scenario.cluster.workers)
@@ -153,17 +174,48 @@ std::vector<KeyEntry> stageKey(const Scenario& scenario, CardStyle style) {
     else if (!splitsModel(executedKind(scenario))
         && (scenario.cluster.workers > 1 || hasServers(scenario.architecture.kind)))
         append(familyKey(scenario, hasDiagrams));
-    return withStates(key);
+    return withStates(key, absent);
 }
 
-std::vector<KeyEntry> sceneKey(const StageScene& scene) {
-    return withStates(scene.key);
+std::vector<KeyEntry> sceneKey(const StageScene& scene, const QStringList& absent) {
+    return withStates(scene.key, absent);
 }
 
-std::vector<KeyEntry> stageKey(const Scenario& scenario, const StageLayout& layout) {
+std::vector<KeyEntry> stageKey(
+    const Scenario& scenario, const StageLayout& layout, const QStringList& absent) {
     return layout.scene
-        ? sceneKey(*layout.scene)
-        : stageKey(scenario, layout.cards.empty() ? CardStyle::Disc : layout.cards[0].style);
+        ? sceneKey(*layout.scene, absent)
+        : stageKey(
+              scenario, layout.cards.empty() ? CardStyle::Disc : layout.cards[0].style, absent);
+}
+
+QStringList absentFromStep(const RoundSlice& slice, const SliceIndex& index,
+    const FrameAnnotator& annotator, const StageScene* scene) {
+    QStringList absent;
+    if (slice.empty())
+        return absent;
+    const auto hasInk
+        = [scene](Ink ink) { return std::ranges::contains(scene->shapes, ink, &SceneShape::ink); };
+    const std::set<Activity> activities = activitiesIn(slice, index);
+    for (const Activity activity : {Activity::Computing, Activity::Sending, Activity::Waiting})
+        if (!activities.contains(activity) && !(scene && hasInk(activityStyle(activity).fill)))
+            absent << activityWord(activity);
+    for (const KeyEntry& entry : scene ? scene->key : KeyEntries())
+        if (!hasInk(entry.symbol.shapes.back().ink))
+            absent << entry.text;
+    if (slice.messages.empty())
+        absent << StageText::tr("one worker's weights") << StageText::tr("complete sum");
+    if (std::ranges::none_of(
+            slice.messages, [](const MessageEvent& message) { return info(message.kind).control; }))
+        absent << StageText::tr("trigger");
+    if (!isEager(index.kind))
+        return absent;
+    const StageFrame last = annotator.annotated(cardsAt(slice, index, slice.round.end), slice);
+    for (const Contribution kind :
+        {Contribution::Fresh, Contribution::Stale, Contribution::Skipped})
+        if (!std::ranges::contains(last.nodes, kind, &NodeFrame::contribution))
+            absent << keyEntry(kind).text;
+    return absent;
 }
 
 Rank followedWorker(const Scenario& scenario) {

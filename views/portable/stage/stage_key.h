@@ -6,6 +6,8 @@
 
 namespace ringside {
 
+class FrameAnnotator;
+
 /// One entry of the animation's key, for the GUI and for web pages.
 struct KeyEntry {
     Symbol symbol;
@@ -21,10 +23,14 @@ KeyEntry keyEntry(Activity);
 KeyEntry keyEntry(Contribution);
 KeyEntry cutLinkEntry();
 
-/// The three states, and the symbols that this scenario shows on cards of this style.
-std::vector<KeyEntry> stageKey(const Scenario&, CardStyle);
-std::vector<KeyEntry> sceneKey(const StageScene&);
-std::vector<KeyEntry> stageKey(const Scenario&, const StageLayout&);
+/// The three states, and the symbols that this scenario shows on cards of this style. Entries with
+/// an `absent` text are left out.
+std::vector<KeyEntry> stageKey(const Scenario&, CardStyle, const QStringList& absent = {});
+std::vector<KeyEntry> sceneKey(const StageScene&, const QStringList& absent = {});
+std::vector<KeyEntry> stageKey(const Scenario&, const StageLayout&, const QStringList& absent = {});
+/// The texts of the entries that a step never draws. `scene` is that of the step, or null.
+QStringList absentFromStep(
+    const RoundSlice&, const SliceIndex&, const FrameAnnotator&, const StageScene* scene);
 /// The scale of the sectors' shades, for StageLayout::sumScale.
 KeyEntry sumScaleEntry(int workers);
 /// What only some moments show: nodes that are finished, frozen or dead, and cut links.

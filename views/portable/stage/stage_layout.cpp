@@ -31,15 +31,6 @@ QSizeF cardSize(CardStyle style, double scale, bool titled) {
     return QSizeF(36, 36) * scale;
 }
 
-CardMetrics cardMetrics(const CardPlace& card) {
-    const bool titled = !card.title.isEmpty();
-    if (card.style == CardStyle::Full)
-        return {10, 18, 38, titled ? 48.0 : 35.0, 19, 12.5, 11, 20, 9};
-    if (card.style == CardStyle::Compact)
-        return {7, 12, 30, titled ? 40.0 : 23.0, 14, 10.5, 9.5, 14, 6};
-    return {6, titled ? 11.5 : 12.5, 30, 0, 14, titled ? 10.5 : 0.0, 9.5, 12, 3.5};
-}
-
 namespace {
 
 QRectF around(const QPointF& centre, const QSizeF& size) {

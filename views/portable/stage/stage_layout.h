@@ -30,25 +30,6 @@ struct CardPlace {
     QString title = {}; ///< "stage 1: layers 3–4"
 };
 
-/// The inside of a card at scale 1, for the GUI and for web pages.
-struct CardMetrics {
-    double padding = 0; ///< also the radius of the corners
-    double nameLine = 0, titleLine = 0, diagramTop = 0; ///< from the top; lines by their centre
-    double name = 0, note = 0, title = 0, icon = 0; ///< sizes; a note of size 0 is left out
-    double band = 0; ///< at the bottom, for communication that overlaps another state
-};
-CardMetrics cardMetrics(const CardPlace&);
-
-/// The inside of a round worker in diameters, for the GUI and for web pages.
-struct RoundMetrics {
-    double outer = 0.465, inner = 0.285; ///< radii of the sectors
-    double thinInner = 0.385; ///< of progress, and of the sectors of a waiting worker
-    double gap = 0.028; ///< between sectors
-    double name = 0.24, note = 0.135, icon = 0.17;
-    double line = 0.2; ///< from the name to the icon above it, and to the note below it
-};
-inline constexpr RoundMetrics roundMetrics;
-
 /// A rack, where workers stand in several.
 struct RackPlace {
     QRectF box;
@@ -109,6 +90,7 @@ struct StageLayout {
     /// The scene at rest, which takes the place of links and groups.
     std::shared_ptr<const StageScene> scene;
     QRectF notes; ///< below a scene: its caption, and the badges of nodes
+    double linkScale() const { return std::max(0.5, markScale); }
     double keyScale() const { return std::max(frameScale, 14.0 / 12); }
 
     bool isGrid() const { return !grid.lanes.empty(); }

@@ -97,6 +97,10 @@ QColor colorOf(Ink ink, const Theme& theme) {
         return theme.secondary;
     case Ink::Panel:
         return theme.panel;
+    case Ink::Track:
+        return theme.track;
+    case Ink::Border:
+        return theme.border;
     case Ink::Link:
         return theme.soft(theme.secondary, 0.4);
     case Ink::Computing:
@@ -166,6 +170,15 @@ double estimatedWidth(const QString& text, double pixels) {
                                            : 0.62;
     }
     return ems * pixels;
+}
+
+double Symbol::labelSize(double height, double minText) const {
+    if (label.isEmpty())
+        return 0;
+    const double pixels
+        = std::max(minText, height * std::min(0.62, 1.15 * width / double(label.size())));
+    const bool fits = pixels <= 0.85 * height && estimatedWidth(label, pixels) <= width * height;
+    return fits ? std::round(pixels) : 0;
 }
 
 const ActivityStyle& activityStyle(Activity activity) {

@@ -37,14 +37,16 @@ enum class Ink : std::uint8_t {
     Activations,
     FirstSum, ///< the shades of a sum; see sumInk()
     CompleteSum = FirstSum + 7,
+    Track,
+    Border,
     Setup, ///< painters may replace these two by the colours of the curves
     Baseline
 };
-inline constexpr std::array<std::string_view, 31> inkNames{"text", "secondary", "panel", "link",
+inline constexpr std::array<std::string_view, 33> inkNames{"text", "secondary", "panel", "link",
     "computing", "on-computing", "sending", "on-sending", "waiting", "on-waiting", "inactive",
     "on-inactive", "straggler", "on-straggler", "stale", "neutral", "forward", "sending-card",
     "gradients", "optimizer-state", "activations", "sum-0", "sum-1", "sum-2", "sum-3", "sum-4",
-    "sum-5", "sum-6", "sum-7", "setup", "baseline"};
+    "sum-5", "sum-6", "sum-7", "track", "border", "setup", "baseline"};
 
 /// Memory has the hue of this architecture on every screen.
 inline constexpr ArchitectureKind memoryHue = ArchitectureKind::Sharded;
@@ -69,6 +71,9 @@ struct Symbol {
     double width = 1;
     QString label; ///< in the centre
     Ink labelInk = Ink::Text;
+
+    /// In whole pixels, for a symbol of that height; 0 if the label does not fit.
+    double labelSize(double height, double minText) const;
 };
 
 /// The animation leaves out text that would be smaller.
@@ -77,7 +82,7 @@ inline constexpr double minTextPixels = 14;
 double estimatedWidth(const QString& text, double pixels);
 
 /// What a node is doing, as the animation shows it.
-/// Only a server is Receiving: its link is busy with gradients. The web player uses these numbers.
+/// Only a server is Receiving: its link is busy with gradients.
 enum class Activity : std::uint8_t {
     Computing,
     Sending,
@@ -113,10 +118,6 @@ Symbol squareMessageSymbol(const QString& label);
 /// centre, and its half width there.
 inline constexpr double tipLength = 2.1, tipWidth = 1.1;
 Symbol controlMessageSymbol();
-/// A message's radius is this power of its share of the gradient, down to a legible minimum. In a
-/// crowd, it is a dash that is so many of those radii long.
-inline constexpr double messageSizeExponent = 1.0 / 3, minMessageSize = 0.3,
-                        minLabelledMessageSize = 0.8, dashLength = 3;
 /// A message among so many that there is no room for its contents.
 Symbol dotSymbol(Ink);
 Symbol crossSymbol(Ink);
