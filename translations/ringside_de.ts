@@ -10959,10 +10959,6 @@
         <translation>Diagramme</translation>
     </message>
     <message>
-        <source>Contributions</source>
-        <translation>Beiträge</translation>
-    </message>
-    <message>
         <source>Test accuracy</source>
         <translation>Testgenauigkeit</translation>
     </message>
@@ -11009,10 +11005,6 @@
     <message>
         <source>Pause</source>
         <translation>Anhalten</translation>
-    </message>
-    <message>
-        <source>The link between %1 and %2 is cut.</source>
-        <translation>Der Link zwischen %1 und %2 ist getrennt.</translation>
     </message>
     <message>
         <source>Link copied.</source>
@@ -11123,10 +11115,6 @@
         <translation>Diesen Schritt wiederholen</translation>
     </message>
     <message>
-        <source>%1 in transit from %2 to %3.</source>
-        <translation>%1 unterwegs von %2 an %3.</translation>
-    </message>
-    <message>
         <source>The animation requires a newer browser. The description and results are below.</source>
         <translation>Die Animation erfordert einen neueren Browser. Beschreibung und Ergebnisse stehen unten.</translation>
     </message>
@@ -11149,10 +11137,6 @@
     <message>
         <source>%1 of %2. The animation includes the first, last and slowest steps, the steps around faults, and evenly spaced steps in between. Charts and tables cover the whole run</source>
         <translation>%1 von %2: die ersten, letzten und langsamsten Schritte, Schritte rund um Störungen und Schritte in regelmäßigen Abständen. Diagramme und Tabellen umfassen den ganzen Lauf</translation>
-    </message>
-    <message>
-        <source>Scripts are disabled in this preview, so the animation repeats a single step. To play the whole run, open the file in a browser. On an iPhone or iPad, the file must be served from a website.</source>
-        <translation>In dieser Vorschau sind Skripte deaktiviert, daher wiederholt die Animation einen Schritt. Öffnen Sie die Datei im Browser, um den ganzen Lauf abzuspielen (auf iPhone und iPad über eine Webseite statt über „Dateien“).</translation>
     </message>
     <message>
         <source>Memory over time</source>
@@ -11215,10 +11199,6 @@
         <translation>Von %1 nach %2 auf %3 nach %4.</translation>
     </message>
     <message>
-        <source>Steps %1 to %2: %3 fresh, %4 stale, %5 skipped.</source>
-        <translation>Schritte %1 bis %2: %3 frisch, %4 veraltet, %5 ausgelassen.</translation>
-    </message>
-    <message>
         <source>The up and down arrow keys read the rows. The left and right arrow keys move by one hop.</source>
         <translation>Pfeil auf und Pfeil ab lesen die Zeilen vor. Pfeil links und Pfeil rechts gehen zum vorigen oder nächsten Hop.</translation>
     </message>
@@ -11257,6 +11237,10 @@
     <message>
         <source>Schedule</source>
         <translation>Ablaufplan</translation>
+    </message>
+    <message>
+        <source>Scripts are disabled in this preview, so the animation repeats some moments of one step. To play the whole run, open the file in a browser. On an iPhone or iPad, the file must be served from a website.</source>
+        <translation>In dieser Vorschau sind Skripte deaktiviert, daher wiederholt die Animation einige Momente eines Schritts. Um den ganzen Lauf abzuspielen, öffnen Sie die Datei in einem Browser. Auf einem iPhone oder iPad muss die Datei von einer Website kommen.</translation>
     </message>
 </context>
 <context>
@@ -15558,14 +15542,6 @@
         <translation>rechnet</translation>
     </message>
     <message>
-        <source>sending</source>
-        <translation>sendet</translation>
-    </message>
-    <message>
-        <source>%1 (baseline)</source>
-        <translation>%1 (Basis)</translation>
-    </message>
-    <message>
         <source>Micro-batch %1 of %2 goes down the layers and back up</source>
         <translation>Mikro-Batch %1 von %2 geht durch die Schichten und zurück</translation>
     </message>
@@ -15578,24 +15554,8 @@
         <translation>Mikro-Batches gespeichert</translation>
     </message>
     <message>
-        <source>sending %1</source>
-        <translation>sendet %1</translation>
-    </message>
-    <message>
-        <source>This pipeline</source>
-        <translation>Diese Pipeline</translation>
-    </message>
-    <message>
         <source>each computes all layers</source>
         <translation>jeder rechnet alle Schichten</translation>
-    </message>
-    <message>
-        <source>idle, sending %1 of gradients</source>
-        <translation>untätig, sendet %1 Gradienten</translation>
-    </message>
-    <message>
-        <source>%1 saved</source>
-        <translation>%1 gespart</translation>
     </message>
     <message>
         <source>sends %1</source>
@@ -15620,6 +15580,30 @@
     <message>
         <source>each computes its layers</source>
         <translation>jeder rechnet seine Schichten</translation>
+    </message>
+    <message>
+        <source>A frame is a node of %1 GPUs.</source>
+        <translation>Ein Rahmen ist ein Knoten mit %1 GPUs.</translation>
+    </message>
+    <message>
+        <source>idle for %1</source>
+        <translation>%1 untätig</translation>
+    </message>
+    <message>
+        <source>sending for %1</source>
+        <translation>sendet %1</translation>
+    </message>
+    <message>
+        <source>idle for %1, sending %2 of gradients</source>
+        <translation>%1 untätig, sendet %2 Gradienten</translation>
+    </message>
+    <message>
+        <source>%1, which saves %2</source>
+        <translation>%1, das spart %2</translation>
+    </message>
+    <message>
+        <source>Pipeline</source>
+        <translation>Pipeline</translation>
     </message>
 </context>
 <context>
@@ -17157,6 +17141,10 @@
     <message>
         <source>of each node&apos;s sum</source>
         <translation>der Summe jedes Knotens</translation>
+    </message>
+    <message>
+        <source>Simulated step %1: %2</source>
+        <translation>Simulierter Schritt %1: %2</translation>
     </message>
 </context>
 <context>
@@ -24632,6 +24620,10 @@ bei %2</translation>
         <source>Each worker&apos;s compressed gradient passes once around the ring, and every worker sums them all.</source>
         <translation>Der komprimierte Gradient jedes Workers läuft einmal um den Ring, und jeder Worker summiert alle.</translation>
     </message>
+    <message>
+        <source>Press Run to start</source>
+        <translation>Zum Beginnen auf „Start“ klicken</translation>
+    </message>
 </context>
 <context>
     <name>ringside::StatusStrip</name>
@@ -25169,6 +25161,10 @@ bei %2</translation>
         <source>Up and Down select a lane; Left and Right then read its intervals.</source>
         <translation>Pfeil auf und ab wählen eine Spur; Pfeil links und rechts lesen dann ihre Abschnitte vor.</translation>
     </message>
+    <message>
+        <source>Simulated timeline</source>
+        <translation>Simulierte Zeitleiste</translation>
+    </message>
 </context>
 <context>
     <name>ringside::TriedPanel</name>
@@ -25625,6 +25621,22 @@ bei %2</translation>
     <message>
         <source>Waited in %1 steps</source>
         <translation>Gewartet in %1 Schritten</translation>
+    </message>
+    <message>
+        <source>Waited in %1 simulated steps</source>
+        <translation>Gewartet in %1 simulierten Schritten</translation>
+    </message>
+    <message>
+        <source>%1: %2 → this setup</source>
+        <translation>%1: %2 → dieser Aufbau</translation>
+    </message>
+    <message>
+        <source>Waited (simulated)</source>
+        <translation>Gewartet (simuliert)</translation>
+    </message>
+    <message>
+        <source>Contributions, %1</source>
+        <translation>Beiträge, %1</translation>
     </message>
 </context>
 <context>

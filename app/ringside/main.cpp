@@ -11,6 +11,7 @@
 #include "views/window/file_opener.h"
 #include "views/window/main_window.h"
 #include "views/window/presentation.h"
+#include "views/window/run_page.h"
 #include "views/window/saved_results.h"
 #include "views/words/window_language.h"
 
@@ -190,6 +191,7 @@ int main(int argc, char* argv[]) {
     const Termination termination(window);
     window.show();
     window.bench().preloader.start();
+    window.findChild<RunPage*>()->enablePreview();
     if (options.present)
         window.part<Presentation>().set(true);
 

@@ -120,8 +120,8 @@ const inset = ([x, y, w, h], by, radius) => box(x + by, y + by, w - 2 * by, h - 
 function paintShape(pen, shape) {
   const { kind, rect, size, radius } = shape, [x, y, w, h] = rect, own = shape.strength < 1 ? soft(shape.ink, shape.strength) : ink(shape.ink);
   const rounding = h * (kind === PILL ? 0.5 : 0.15), edge = size && outlineOf(shape.ink);
-  if (kind >= TILE) pen.fill(inset(rect, -1, rounding), ink('panel'));
   if (shape.heading) paintTip(pen, kind === LINE ? [x + w - size / 2, y + h - size / 2, size, size] : rect, shape.heading, own);
+  if (kind >= TILE) pen.fill(inset(rect, -1, rounding), ink('panel'));
   if (kind >= TILE) pen.fill(inset(rect, 0, rounding), own);
   else if (kind === BOX && !radius && ['computing', 'waiting'].includes(shape.ink)) paintState(pen, x, y, w, h, shape.ink === 'waiting' ? WAIT : COMPUTE);
   else if (kind === BOX && w > 0.3) {

@@ -41,20 +41,24 @@ void draw(const std::string& file, const QString& stem, const QSize& size, const
     const double start = threadSeconds();
     stage.setStep(scenario, slice, index, run.annotator);
     const double setup = threadSeconds() - start;
-    std::vector<double> times;
+    std::vector<double> times, paintTimes;
     QImage screen(size, QImage::Format_RGB32);
     CardPictures cards;
     for (int i = 0; i < 100; ++i) {
         const double before = threadSeconds();
+        const StageFrame frame = frameOf(run, slice, index, clock.at(clock.duration() * i / 100));
+        const double known = threadSeconds();
         screen.fill(theme.panel);
         QPainter painter(&screen);
-        stage.paintMoment(
-            painter, frameOf(run, slice, index, clock.at(clock.duration() * i / 100)), {}, &cards);
+        stage.paintMoment(painter, frame, {}, &cards);
         times.push_back(threadSeconds() - before);
+        paintTimes.push_back(threadSeconds() - known);
     }
     std::ranges::sort(times);
-    std::printf("%s: %.1f ms per step, %.1f ms per frame (95th percentile), %.0f s on screen\n",
-        file.c_str(), 1e3 * setup, 1e3 * times[94], clock.duration());
+    std::ranges::sort(paintTimes);
+    std::printf("%s: %.1f ms per step, %.1f ms per frame (95th percentile), "
+                "%.1f ms of painting, %.0f s on screen\n",
+        file.c_str(), 1e3 * setup, 1e3 * times[94], 1e3 * paintTimes[94], clock.duration());
     for (int i = 0; i < moments; ++i) {
         QImage image(size, QImage::Format_RGB32);
         image.fill(theme.window);

@@ -19,7 +19,7 @@ namespace ringside {
 WorkerPanel::WorkerPanel(const RunResults& results, const RunNavigator* navigator)
     : m_results(results)
     , m_navigator(navigator)
-    , m_waits(results)
+    , m_waits(results, navigator)
     , m_bars(results)
     , m_switch(new QToolButton(this)) {
     setObjectName(QStringLiteral("panel"));
@@ -105,13 +105,15 @@ QSize WorkerPanel::sizeHint() const {
 }
 
 WorkerRows WorkerPanel::workerRows() const {
-    return panelPainter().rows(
-        waits(), m_contributions, lastRound(), m_results.step().has_value(), m_bars.isAvailable());
+    return panelPainter().rows(waits(), m_contributions, lastRound(),
+        m_results.step().has_value() || m_navigator->isPreview(), m_bars.isAvailable());
 }
 
 Step WorkerPanel::lastRound() const {
     if (!m_navigator->isShown() || m_contributions.workers() != std::ssize(waits().workers))
         return -1;
+    if (m_navigator->isPreview())
+        return m_navigator->player()->slice().round.step;
     return m_results.step().value_or(m_contributions.rounds() - 1);
 }
 

@@ -1,21 +1,40 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/charts/worker_waits.h"
 
+#include "engine/scenario/cluster/stragglers.h"
 #include "views/charts/run_figures.h"
+#include "views/playback/run_navigator.h"
 #include "views/results/run_results.h"
 #include "views/session/session.h"
 
 namespace ringside {
 
-WorkerWaits::WorkerWaits(const RunResults& results)
-    : m_results(results) {
+WorkerWaits::WorkerWaits(const RunResults& results, const RunNavigator* navigator)
+    : m_results(results)
+    , m_navigator(navigator) {
+    connect(navigator, &RunNavigator::replaced, this, &WorkerWaits::refresh);
     connect(&results, &RunResults::changed, this, &WorkerWaits::refresh);
     connect(&results.session(), &Session::stallProgressed, this, &WorkerWaits::refresh);
     connect(&m_job, &LatestJob::changed, this, &WorkerWaits::refresh);
     refresh();
 }
 
+void WorkerWaits::takePreview(const RunStore& store) {
+    const Phase& phase = store.phases().last();
+    const std::optional<AnswerSide>& baseline = m_results.answer().baseline;
+    simulateBaseline(baseline && store.phases().size() == 1
+            ? waitsBaselineInput(phase, baseline->scenario)
+            : std::nullopt);
+    m_values = WaitRows::of(store, phase,
+        WaitTotals::ofRun(store, store.now(), slowerWorkers(store.scenario())),
+        baseline ? baseline->name : QString(), m_baselineWaits);
+    m_values.isPreview = true;
+    emit changed();
+}
+
 void WorkerWaits::refresh() {
+    if (m_navigator->isPreview())
+        return takePreview(m_navigator->store());
     const Session& session = m_results.session();
     const bool hasRun = m_results.showsRun() && !session.store().empty();
     const RunStore& store = session.store();

@@ -12,6 +12,7 @@
 
 namespace ringside {
 
+class RunNavigator;
 class RunResults;
 struct RunTotals;
 
@@ -24,8 +25,8 @@ public:
     static WaitRows ofPhase(const RunStore&, const RunTotals&, std::size_t phase,
         const QString& baseline, const std::vector<double>& baselineWaits);
 
-    /// The results outlive it.
-    explicit WorkerWaits(const RunResults& results);
+    /// Both outlive it.
+    WorkerWaits(const RunResults& results, const RunNavigator* navigator);
     const WaitRows& values() const { return m_values; }
 
 signals:
@@ -33,9 +34,11 @@ signals:
 
 private:
     void refresh();
+    void takePreview(const RunStore& store);
     void simulateBaseline(const std::optional<ModelInput>& input);
 
     const RunResults& m_results;
+    const RunNavigator* m_navigator;
     WaitRows m_values;
     std::optional<ModelInput> m_baseline;
     std::vector<double> m_baselineWaits; ///< by rank, in seconds per sample

@@ -41,19 +41,20 @@ Time momentAt(const RoundRow& round, double share) {
 
 RunNavigator::RunNavigator(const RunStore& store, LensPlayer* player, QObject* parent)
     : QObject(parent)
-    , m_store(store)
+    , m_runStore(store)
     , m_player(player) {
     connect(player, &LensPlayer::roundPlayed, this, &RunNavigator::playOn);
     connect(player, &LensPlayer::playingChanged, this, [this](bool playing) {
         if (!playing)
             return;
-        if (m_player->isHeld() && m_store.end()) // replays the last step of a run that stalled
+        if (m_player->isHeld()
+            && this->store().end()) // replays the last step of a run that stalled
             m_player->startAt(RoundSlice(m_player->slice()), m_player->slice().round.begin);
     });
     connect(player, &LensPlayer::sliceChanged, this, [this] {
         if (m_player->mode() == LensMode::Follow && m_newest && !m_stall && !m_news
-            && m_store.scenario().architecture.kind == ArchitectureKind::LocalSgd)
-            m_player->setNewest(m_store.unsortedSlice(stepToPlay(*m_newest)));
+            && this->store().scenario().architecture.kind == ArchitectureKind::LocalSgd)
+            m_player->setNewest(this->store().unsortedSlice(stepToPlay(*m_newest)));
     });
     m_refresh.setSingleShot(true);
 }
@@ -65,10 +66,12 @@ void RunNavigator::follow(Session& session) {
     connect(&session, &Session::newestRoundRead, m_player,
         [this](const RoundSlicePointer& newest) { m_player->setNewest(*newest); });
     connect(&session, &Session::scenarioChanged, this, [this, &session] {
-        if (!m_shown || !session.showsScenario()) // a live change keeps the run on screen
+        if (!m_shown || m_preview
+            || !session.showsScenario()) // a live change keeps the run on screen
             replace(session);
     });
     connect(&session, &Session::runReplaced, this, [this, &session] {
+        m_preview.reset();
         beginRun();
         emit begun();
         if (session.state() == SessionState::Starting) // a pause was of the run before
@@ -97,8 +100,12 @@ void RunNavigator::follow(Session& session) {
 }
 
 void RunNavigator::replace(const Session& session) {
+    if (std::exchange(m_preview, nullptr)) {
+        beginRun();
+        emit begun();
+    }
     const bool shown = session.showsScenario();
-    const Scenario scenario = shown ? m_store.scenario() : session.scenario();
+    const Scenario scenario = shown ? store().scenario() : session.scenario();
     m_player->setScenario(scenario);
     m_newest.reset();
     m_news.reset();
@@ -111,16 +118,39 @@ void RunNavigator::replace(const Session& session) {
     refresh(session);
 }
 
+void RunNavigator::showPreview(
+    std::shared_ptr<const RunStore> simulated, const std::vector<RunBatch>& rows) {
+    m_preview = std::move(simulated);
+    beginRun();
+    emit begun();
+    m_player->setScenario(store().scenario());
+    setShown(true);
+    emit replaced(store().scenario());
+    for (const RunBatch& batch : rows)
+        emit rowsArrived(batch);
+    m_newest = store().newestRound();
+    showPreviewStart();
+    emit grown();
+}
+
+void RunNavigator::showPreviewStart() {
+    const RoundSlice slice = store().slice(typicalOrLastStep(store().scenario(), store().rounds()));
+    m_player->startAt(slice, slice.round.begin);
+    m_player->openAtFirstMessage();
+    if (m_player->mode() == LensMode::Follow)
+        m_player->setMode(LensMode::Replay);
+}
+
 void RunNavigator::refresh(const Session& session) {
     m_growing = session.isGrowing();
     if (m_shown)
         showStall(session.state() != SessionState::Idle);
     // The steps that workers finish without a stalled one are newer than any complete round.
     const bool waits = m_stall || m_player->isHeld() || m_newsKind == News::Recovery;
-    const auto newest = m_shown && !waits ? m_store.newestRound() : std::nullopt;
+    const auto newest = m_shown && !waits ? store().newestRound() : std::nullopt;
     if (newest && newest != m_newest) {
         const bool first = !std::exchange(m_newest, newest);
-        m_player->setNewest(m_store.unsortedSlice(stepToPlay(*newest)));
+        m_player->setNewest(store().unsortedSlice(stepToPlay(*newest)));
         if (first && session.state() != SessionState::Idle) {
             m_player->openAtFirstMessage();
             m_startUp = 0;
@@ -133,7 +163,7 @@ void RunNavigator::refresh(const Session& session) {
         showTypicalStep();
     }
     // A run that came to no good end shows how it ended, and not its last whole round for ever.
-    m_player->setLast(m_shown && m_store.end() && m_store.end()->outcome == Outcome::Failed);
+    m_player->setLast(m_shown && store().end() && store().end()->outcome == Outcome::Failed);
     emit grown();
 }
 
@@ -158,16 +188,16 @@ void RunNavigator::hearOf(const std::vector<ChangeEvent>& changes) {
 
 /// The slow-motion replay is many steps behind the run, so it jumps to the change.
 void RunNavigator::showChange() {
-    const auto effect = m_change ? firstEffectOf(*m_change, m_store) : std::nullopt;
+    const auto effect = m_change ? firstEffectOf(*m_change, store()) : std::nullopt;
     if (!effect)
         return;
     m_change.reset();
-    m_player->leapTo(m_store.slice(m_store.rounds()[effect->round].step), effect->moment);
+    m_player->leapTo(store().slice(store().rounds()[effect->round].step), effect->moment);
     // A synchronous step after a change is as typical as any later one.
-    const ArchitectureKind kind = m_store.scenario().architecture.kind;
+    const ArchitectureKind kind = store().scenario().architecture.kind;
     m_startUp = isEager(kind) || hasLocalSteps(kind) ? std::optional(effect->round) : std::nullopt;
-    if (const auto newest = m_store.newestRound())
-        m_player->setNewest(m_store.unsortedSlice(stepToPlay(*newest)));
+    if (const auto newest = store().newestRound())
+        m_player->setNewest(store().unsortedSlice(stepToPlay(*newest)));
 }
 
 /// One loop lasts for hundreds of steps, so the replay leaves an untypical step without finishing
@@ -178,19 +208,19 @@ void RunNavigator::showTypicalStep() {
     if (!m_startUp || m_change || !m_player->hasSlice())
         return;
     const std::optional<Step> step = typicalStep(
-        m_store.phases().last().scenario, std::span(m_store.rounds()).subspan(*m_startUp));
+        store().phases().last().scenario, std::span(store().rounds()).subspan(*m_startUp));
     if (!step)
         return;
     m_startUp.reset();
     const RoundSlice& shown = m_player->slice();
-    if (!m_store.holds(*step) || (shown.round.step >= *step && !shown.messages.empty())
+    if (!store().holds(*step) || (shown.round.step >= *step && !shown.messages.empty())
         || shown.messages.size() >= manyMessages) // a jump would block the window
         return;
-    const RoundSlice slice = m_store.slice(*step);
+    const RoundSlice slice = store().slice(*step);
     m_player->leapTo(slice, slice.round.begin);
     m_player->openAtFirstMessage();
     if (m_newest)
-        m_player->setNewest(m_store.unsortedSlice(stepToPlay(*m_newest)));
+        m_player->setNewest(store().unsortedSlice(stepToPlay(*m_newest)));
 }
 
 /// The newest step of local SGD is nearly always an average, so it plays a period in order: the
@@ -198,17 +228,17 @@ void RunNavigator::showTypicalStep() {
 /// mislead.
 Step RunNavigator::stepToPlay(Step newest) const {
     constexpr Step maxSteps = 8;
-    const ArchitectureSettings& architecture = m_store.scenario().architecture;
-    if (m_store.end() && m_store.end()->outcome == Outcome::Failed)
+    const ArchitectureSettings& architecture = store().scenario().architecture;
+    if (store().end() && store().end()->outcome == Outcome::Failed)
         return newest;
     // At the end of a run, asynchronous workers finish one after the other.
-    if (updatesOnArrival(architecture.kind) && m_store.end() && m_store.phases().size() == 1) {
-        const Step step = typicalStep(m_store.scenario(), m_store.rounds()).value_or(newest);
-        return m_store.holds(step) ? step : newest;
+    if (updatesOnArrival(architecture.kind) && store().end() && store().phases().size() == 1) {
+        const Step step = typicalStep(store().scenario(), store().rounds()).value_or(newest);
+        return store().holds(step) ? step : newest;
     }
     if (architecture.kind == ArchitectureKind::EagerMajority) {
-        const Step step = recentMedianStep(m_store.rounds());
-        return m_store.holds(step) && m_store.phaseOf(step) + 1 == m_store.phases().size() ? step
+        const Step step = recentMedianStep(store().rounds());
+        return store().holds(step) && store().phaseOf(step) + 1 == store().phases().size() ? step
                                                                                            : newest;
     }
     if (architecture.kind != ArchitectureKind::LocalSgd || !m_player->hasSlice())
@@ -217,18 +247,18 @@ Step RunNavigator::stepToPlay(Step newest) const {
     const bool continues = next % period > 0 && period - next % period < maxSteps && next <= newest;
     const Step step
         = continues ? next : (newest + 1) / period * period - std::min(period, maxSteps);
-    return step >= 0 && m_store.holds(step) ? step : newest;
+    return step >= 0 && store().holds(step) ? step : newest;
 }
 
 /// No old step is replayed as live. A new stall also interrupts a paused or replayed animation.
 void RunNavigator::showStall(bool inProgress) {
     const bool followed = inProgress || m_stall;
     const std::optional<Stall> before
-        = std::exchange(m_stall, followed ? stallOf(m_store) : std::nullopt);
+        = std::exchange(m_stall, followed ? stallOf(store()) : std::nullopt);
     if (!m_stall) {
         if (before) {
-            const std::vector<ChangeEvent>& changes = m_store.changes();
-            m_news = changes.empty() || changes.back().at <= before->since ? m_store.now()
+            const std::vector<ChangeEvent>& changes = store().changes();
+            m_news = changes.empty() || changes.back().at <= before->since ? store().now()
                                                                            : changes.back().at;
             m_newsKind = News::Recovery;
             m_change.reset();
@@ -240,26 +270,26 @@ void RunNavigator::showStall(bool inProgress) {
     const LensMode mode = m_player->mode();
     const bool follows = (mode == LensMode::Follow || mode == LensMode::Live)
         && (m_player->isPlaying() || m_player->isHeld()) && inProgress;
-    if (m_store.end() && (isNew || m_player->isHeld()))
+    if (store().end() && (isNew || m_player->isHeld()))
         m_player->setPlaying(false);
     if (!isNew && !follows)
         return;
-    const std::vector<RoundRow>& rounds = m_store.rounds();
+    const std::vector<RoundRow>& rounds = store().rounds();
     if ((m_stall->isTotal() || isNew || !showTrainingWorkers())
         && (!m_player->isHeld() || (!rounds.empty() && m_newest != rounds.back().step))) {
         m_newest = rounds.empty() ? std::nullopt : std::optional(rounds.back().step);
-        m_player->holdAtEnd(m_newest ? m_store.slice(*m_newest) : RoundSlice());
+        m_player->holdAtEnd(m_newest ? store().slice(*m_newest) : RoundSlice());
     }
 }
 
 /// Plays a recent step of the slowest worker that still trains; false if it has none yet.
 bool RunNavigator::showTrainingWorkers() {
     const Rank slowest = *std::ranges::min_element(m_stall->training, {},
-        [this](Rank worker) { return m_store.nodes()[static_cast<std::size_t>(worker)].step; });
-    const RoundSlice slice = m_store.recentStepOf(slowest, m_store.phases().last().begin);
+        [this](Rank worker) { return store().nodes()[static_cast<std::size_t>(worker)].step; });
+    const RoundSlice slice = store().recentStepOf(slowest, store().phases().last().begin);
     if (slice.empty())
         return false;
-    if (m_player->isHeld() || m_player->slice().round.begin < m_store.phases().last().begin)
+    if (m_player->isHeld() || m_player->slice().round.begin < store().phases().last().begin)
         m_player->startAt(slice, slice.round.begin);
     else
         m_player->setNewest(slice);
@@ -268,14 +298,14 @@ bool RunNavigator::showTrainingWorkers() {
 
 /// Whoever follows a run in slow motion is rounds behind it; a death must not wait for its turn.
 void RunNavigator::showNews() {
-    const std::vector<RoundRow>& rounds = m_store.rounds();
-    if (!m_news || rounds.empty() || (rounds.back().end < *m_news && !m_store.end()))
+    const std::vector<RoundRow>& rounds = store().rounds();
+    if (!m_news || rounds.empty() || (rounds.back().end < *m_news && !store().end()))
         return;
     auto round = std::prev(rounds.end());
     while (round != rounds.begin() && std::prev(round)->end >= *m_news)
         --round;
     // A death that ends the run follows the last complete round, whose final frame shows it.
-    const RoundSlice slice = m_store.slice(round->step);
+    const RoundSlice slice = store().slice(round->step);
     const News kind = std::exchange(m_newsKind, News::Other);
     // Just after a death, so that a paused frame shows it; other changes get a lead-in.
     const std::int64_t length = (slice.round.end - slice.round.begin).ps;
@@ -291,8 +321,8 @@ void RunNavigator::showNews() {
         m_player->leapTo(slice, moment);
     else if (kind == News::Death && m_player->mode() != LensMode::Live)
         m_player->showRound(slice, moment);
-    if (const auto newest = m_store.newestRound(); newest && *newest > slice.round.step)
-        m_player->setNewest(m_store.unsortedSlice(*newest));
+    if (const auto newest = store().newestRound(); newest && *newest > slice.round.step)
+        m_player->setNewest(store().unsortedSlice(*newest));
 }
 
 void RunNavigator::beginRun() {
@@ -305,7 +335,7 @@ void RunNavigator::beginRun() {
 }
 
 void RunNavigator::setWorker(Rank worker) {
-    if (worker >= 0 && worker < m_store.scenario().cluster.workers)
+    if (worker >= 0 && worker < store().scenario().cluster.workers)
         m_worker = worker;
 }
 
@@ -319,7 +349,7 @@ void RunNavigator::setShown(bool shown) {
 std::optional<std::size_t> RunNavigator::shownRound() const {
     if (!m_shown || !m_player->hasSlice())
         return std::nullopt;
-    return m_store.indexOf(m_player->slice().round.step);
+    return store().indexOf(m_player->slice().round.step);
 }
 
 std::optional<double> RunNavigator::position() const {
@@ -330,8 +360,8 @@ std::optional<double> RunNavigator::position() const {
 }
 
 std::size_t RunNavigator::roundAt(Time moment) const {
-    const std::vector<RoundRow>& rounds = m_store.rounds();
-    const bool common = hasCommonRounds(m_store.scenario().architecture.kind);
+    const std::vector<RoundRow>& rounds = store().rounds();
+    const bool common = hasCommonRounds(store().scenario().architecture.kind);
     const auto after = std::partition_point(rounds.begin(), rounds.end(),
         [&](const RoundRow& round) { return common ? round.begin <= moment : round.end < moment; });
     const std::ptrdiff_t index = after - rounds.begin() - (common ? 1 : 0);
@@ -377,7 +407,7 @@ void RunNavigator::followLatest() {
         showStall(true);
         return emit grown();
     }
-    const auto newest = m_shown && !m_player->isHeld() ? m_store.newestRound() : std::nullopt;
+    const auto newest = m_shown && !m_player->isHeld() ? store().newestRound() : std::nullopt;
     if (const auto slice = newest ? sliceAtHand(*newest) : std::nullopt)
         m_player->leapTo(*slice, slice->round.begin);
 }
@@ -406,7 +436,7 @@ void RunNavigator::step(Stride stride, int direction) {
     case Stride::WholeEpoch:
         break;
     }
-    const std::vector<std::size_t> starts = epochStarts(m_store.rounds(), m_store.epochs());
+    const std::vector<std::size_t> starts = epochStarts(store().rounds(), store().epochs());
     const auto epoch = std::ranges::upper_bound(starts, *round) - starts.begin() - 1;
     const auto target = std::size_t(epoch + direction);
     if (target >= starts.size())
@@ -438,7 +468,7 @@ std::optional<Time> RunNavigator::stopBeside(Time moment, int direction) const {
     std::optional<Time> nearest;
     for (std::size_t round = here - std::min<std::size_t>(here, 1);
         round < std::min(here + 2, rounds()); ++round)
-        if (const auto slice = sliceAtHand(m_store.rounds()[round].step))
+        if (const auto slice = sliceAtHand(store().rounds()[round].step))
             for (const Time stop : stopsOf(*slice))
                 if (direction > 0 ? stop > moment && stop < nearest.value_or(Time::max())
                                   : stop < moment && (!nearest || stop > *nearest))
@@ -453,7 +483,7 @@ std::vector<Time> RunNavigator::stops(const RoundSlice& slice, Stride stride) co
     const auto worker = static_cast<std::size_t>(m_worker);
     if (worker >= slice.states.size())
         return begins;
-    const bool common = hasCommonRounds(m_store.scenario().architecture.kind);
+    const bool common = hasCommonRounds(store().scenario().architecture.kind);
     for (const StateEvent& state : slice.states[worker]) {
         const bool ofRound = common ? state.step == slice.round.step : state.at < slice.round.end;
         if (state.state == NodeState::Compute && ofRound && state.at >= slice.round.begin)
@@ -499,7 +529,9 @@ void RunNavigator::playOn() {
     const auto round = shownRound();
     if (round && *round + 1 < rounds())
         return goTo(Target{.round = *round + 1, .place = Target::Place::Share, .play = true});
-    if (m_store.end() || (!round && !m_stall))
+    if (m_preview)
+        showPreviewStart();
+    else if (store().end() || (!round && !m_stall))
         m_player->setPlaying(false);
     else if (m_stall)
         followLatest();
@@ -508,8 +540,8 @@ void RunNavigator::playOn() {
 }
 
 std::optional<RoundSlice> RunNavigator::sliceAtHand(Step step) const {
-    if (m_store.holds(step))
-        return m_store.slice(step);
+    if (store().holds(step))
+        return store().slice(step);
     const auto read = std::find_if(m_read.begin(), m_read.end(),
         [step](const RoundSlicePointer& slice) { return slice->round.step == step; });
     return read != m_read.end() ? std::optional(**read) : std::nullopt;
@@ -524,7 +556,7 @@ void RunNavigator::goTo(const Target& target) {
     m_share.reset();
     if (!target.play)
         m_player->setPlaying(false);
-    const Step step = m_store.rounds()[target.round].step;
+    const Step step = store().rounds()[target.round].step;
     if (m_player->hasSlice() && m_player->mode() != LensMode::Live
         && m_player->slice().round.step == step)
         return show(target, m_player->slice());
@@ -586,7 +618,7 @@ void RunNavigator::takeRound(const RoundSlicePointer& slice) {
 void RunNavigator::missRound(Step step, const QString& sentence) {
     m_asked.reset();
     const bool wanted
-        = m_wanted && m_wanted->round < rounds() && m_store.rounds()[m_wanted->round].step == step;
+        = m_wanted && m_wanted->round < rounds() && store().rounds()[m_wanted->round].step == step;
     if (!wanted)
         return m_wanted ? goTo(Target(*m_wanted)) : void();
     m_wanted.reset();

@@ -29,22 +29,26 @@ public:
     /// lens has its newest round.
     void follow(Session& session);
 
-    const RunStore& store() const { return m_store; }
+    /// Plays simulated steps in place of the session's run, until its scenario or its run changes.
+    void showPreview(std::shared_ptr<const RunStore> simulated, const std::vector<RunBatch>& rows);
+    bool isPreview() const { return m_preview != nullptr; }
+
+    const RunStore& store() const { return m_preview ? *m_preview : m_runStore; }
     LensPlayer* player() const { return m_player; }
     /// Complete rounds of the run on screen; 0 while the stage shows another scenario.
-    std::size_t rounds() const { return m_shown ? m_store.rounds().size() : 0; }
+    std::size_t rounds() const { return m_shown ? store().rounds().size() : 0; }
     /// Where the lens is: the index of its round and the share of that round that is over; none
     /// without a round on screen.
     std::optional<double> position() const;
     /// The round (index) that a moment belongs to; the run must have rounds.
     std::size_t roundAt(Time) const;
     /// Whether the run on screen is still in progress.
-    bool isLive() const { return m_shown && m_growing && !m_store.end(); }
+    bool isLive() const { return m_shown && m_growing && !store().end(); }
     /// The stall of a run that was followed while in progress. While the player is held, the stage
     /// shows the unfinished step.
     const std::optional<Stall>& stall() const { return m_stall; }
     /// Whether there is a replay or a run to pause.
-    bool canPause() const { return m_player->hasSlice() || (isLive() && !m_store.empty()); }
+    bool canPause() const { return m_player->hasSlice() || (isLive() && !store().empty()); }
     /// Waiting for a round from the file.
     bool isWaiting() const { return m_wanted.has_value(); }
 
@@ -121,6 +125,7 @@ private:
     void hearOf(const std::vector<ChangeEvent>& changes);
     void showStall(bool inProgress);
     bool showTrainingWorkers();
+    void showPreviewStart();
     void showNews();
     void showChange();
     void showTypicalStep();
@@ -134,7 +139,8 @@ private:
     void show(const Target&, const RoundSlice&);
     void ask(Step);
 
-    const RunStore& m_store;
+    const RunStore& m_runStore;
+    std::shared_ptr<const RunStore> m_preview;
     LensPlayer* m_player;
     bool m_shown = true;
     bool m_growing = true; ///< see Session::isGrowing()

@@ -222,8 +222,8 @@ void ScenePainter::paintBox(QPainter& painter, const SceneShape& shape, const QR
 void ScenePainter::paintMessage(
     QPainter& painter, const SceneShape& shape, const QRectF& rect) const {
     const double radius = rect.height() * (shape.kind == ShapeKind::Pill ? 0.5 : 0.15);
-    fillRounded(painter, rect.adjusted(-1, -1, 1, 1), radius + 1, m_style.theme.panel);
     paintTip(painter, shape, rect, color(shape));
+    fillRounded(painter, rect.adjusted(-1, -1, 1, 1), radius + 1, m_style.theme.panel);
     fillRounded(painter, rect, radius, color(shape));
 }
 

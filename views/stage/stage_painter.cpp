@@ -131,7 +131,7 @@ void StagePainter::paintKey(QPainter& painter, const StageFrame& frame, bool wit
 void StagePainter::omitContributions() {
     m_marksContributions = false;
     for (int kind = 0; kind < contributionCount; ++kind)
-        omitFromKey({keyEntry(Contribution(kind)).text});
+        m_omittedKey << keyEntry(Contribution(kind)).text;
 }
 
 void StagePainter::paintNetwork(QPainter& painter, const StageFrame& frame) const {
@@ -229,7 +229,8 @@ void StagePainter::paintHeader(
     const QRectF row = m_layout.header.adjusted(14 * k, k, -std::max(14 * k, m_cornerWidth), 0);
     if (!caption.prompt.isEmpty() && !hasPromptDetail(caption))
         return paintIdleHeader(painter, row, frame, caption);
-    const QString title = caption.isReplay ? replayTitleOf(frame) : titleOf(frame);
+    const QString title
+        = caption.isReplay ? replayTitleOf(frame, caption.isSimulated) : titleOf(frame);
     if (const QFont small = sized(11, true);
         QFontMetricsF(small).horizontalAdvance(title) > row.width()) {
         painter.setPen(theme().text);

@@ -15,7 +15,7 @@ struct StageCaption {
     QString badge; ///< at the upper right, where the title leaves room; empty = none
     QString prompt; ///< large words in the middle (before the first run): "Press Run"
     QString promptDetail; ///< what will happen
-    bool isReplay = false; ///< the title says so
+    bool isReplay = false, isSimulated = false; ///< the title says so
     Rank highlighted = noRank;
     Rank pointedAt = noRank; ///< look here: a ring around the node
     QString pointer; ///< the number on the ring
@@ -35,7 +35,6 @@ public:
     void setStep(const Scenario&, const RoundSlice&, const SliceIndex&, const FrameAnnotator&);
     /// Where the frame's messages are drawn.
     std::vector<PlacedMark> marksOf(const StageFrame&) const;
-    void omitFromKey(const QStringList& texts) { m_omittedKey += texts; }
     /// Leaves out the key of contributions, and their marks apart from the cross for a skipped one.
     void omitContributions();
     /// Leaves the right end of the header free for a button.

@@ -207,7 +207,8 @@ void StageView::setMoment(Time moment, const QString& badge) {
         m_plane = Plane::Lens;
     if (m_plane != Plane::Lens)
         return;
-    m_caption.badge = m_showsScale ? badge : QString();
+    m_caption.badge = m_showsScale ? badge : m_isPreview ? tr("Press Run to start") : QString();
+    m_caption.isSimulated = m_isPreview;
     m_caption.isReplay = !m_showsScale && !m_unfinished;
     updateFrame(moment);
     update();
@@ -215,11 +216,6 @@ void StageView::setMoment(Time moment, const QString& badge) {
 
 void StageView::setMarksContributions(bool marks) {
     if (std::exchange(m_marksContributions, marks) != marks)
-        rebuild();
-}
-
-void StageView::omitFromKey(const QStringList& texts) {
-    if (std::exchange(m_omittedKey, texts) != texts)
         rebuild();
 }
 
@@ -237,7 +233,6 @@ void StageView::rebuild() {
     if (m_showsNetwork)
         m_painter->showNetwork(m_scenario);
     m_sceneIsStale = true;
-    m_painter->omitFromKey(m_omittedKey);
     if (!m_marksContributions)
         m_painter->omitContributions();
     m_painter->reserveCorner(enlargeButtonWidth(*this));

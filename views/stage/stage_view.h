@@ -52,8 +52,6 @@ public:
     /// Whether the corner states the slow-motion scale. Off where a playback bar states it; the
     /// title then says that this is a replay.
     void setShowsScale(bool shows) { m_showsScale = shows; }
-    /// Leaves out the entries with these texts.
-    void omitFromKey(const QStringList& texts);
     /// Where Python code stood when it failed or deadlocked; stays until the lens moves.
     void showStopped(const LatestCalls&);
     /// The round for the lens; shows its beginning until setMoment().
@@ -139,7 +137,7 @@ private:
     std::size_t m_appliedChanges = 0;
     Scenario m_scenario; ///< with that many of them
     SceneContext m_context;
-    bool m_starting = false;
+    bool m_starting = false, m_isPreview = false;
     bool m_asks = true;
     bool m_marksContributions = true;
     bool m_showsScale = true;
@@ -154,7 +152,6 @@ private:
     QFont m_painterFont;
     bool m_showsNetwork = false;
     bool m_sceneIsStale = true;
-    QStringList m_omittedKey;
     QPixmap m_ground;
     CardPictures m_cards;
     Selection* m_selection = nullptr;

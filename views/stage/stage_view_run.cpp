@@ -15,15 +15,14 @@ void StageView::watch(LensPlayer* player) {
 
 void StageView::follow(RunNavigator* navigator) {
     watch(navigator->player());
-    const RunStore& store = navigator->store();
-    const auto showChanges = [this, navigator, &store] {
+    const auto showChanges = [this, navigator] {
         if (navigator->isShown())
-            setChanges(store.changes());
+            setChanges(navigator->store().changes());
     };
-    const auto showLive = [this, navigator, &store] {
+    const auto showLive = [this, navigator] {
         if (navigator->isShown() && navigator->player()->mode() == LensMode::Live)
-            setLive(
-                liveStateOf(store.newestRounds(liveRounds), store.accounts(), store.scenario()));
+            setLive(liveStateOf(navigator->store().newestRounds(liveRounds),
+                navigator->store().accounts(), navigator->store().scenario()));
     };
     // A hop is spoken when the picture has come to rest there.
     auto* rest = new QTimer(this);
@@ -37,7 +36,10 @@ void StageView::follow(RunNavigator* navigator) {
             rest->start();
     });
     connect(rest, &QTimer::timeout, this, [this] { StageAccessible::speakHop(this); });
-    connect(navigator, &RunNavigator::begun, this, [this, &store] { beginRun(store.scenario()); });
+    connect(navigator, &RunNavigator::begun, this, [this, navigator] {
+        m_isPreview = navigator->isPreview();
+        beginRun(navigator->store().scenario());
+    });
     connect(navigator, &RunNavigator::replaced, this, [this, showChanges](const Scenario& shown) {
         setScenario(shown);
         showChanges();
@@ -62,20 +64,20 @@ void StageView::follow(RunNavigator* navigator) {
         else if (!liveTimer->isActive())
             liveTimer->start();
     });
-    connect(navigator, &RunNavigator::grown, this, [this, navigator, &store] {
+    connect(navigator, &RunNavigator::grown, this, [this, navigator] {
         const LensPlayer& player = *navigator->player();
         const bool moves = player.isPlaying() && !player.isHeld() && m_plane == Plane::Lens;
         if (navigator->isShown()
-            && (!moves || !store.machines().empty())) // relabels a paused frame
-            setMachines(store.machines());
+            && (!moves || !navigator->store().machines().empty())) // relabels a paused frame
+            setMachines(navigator->store().machines());
     });
-    const auto showUnfinished = [this, navigator, &store] {
+    const auto showUnfinished = [this, navigator] {
         const LensPlayer& player = *navigator->player();
         // Data rates are those of complete steps.
         const bool covers
             = player.isHeld() || (navigator->stall() && player.mode() == LensMode::Live);
         setUnfinished(covers && navigator->isShown()
-                ? std::optional(unfinishedFrame(store, navigator->stall()))
+                ? std::optional(unfinishedFrame(navigator->store(), navigator->stall()))
                 : std::nullopt);
     };
     connect(navigator, &RunNavigator::grown, this, showUnfinished);

@@ -45,6 +45,10 @@ QString noRun() {
 
 } // namespace
 
+QString TimelineView::title() const {
+    return m_navigator->isPreview() ? tr("Simulated timeline") : m_variantName;
+}
+
 bool TimelineView::showsPlayhead() const {
     return shows() && m_player->mode() != LensMode::Live && m_player->hasSlice();
 }
@@ -159,7 +163,8 @@ std::optional<WaitInterval> TimelineView::waitAt(Rank node, Time moment) const {
     const std::optional<LaneInterval> interval = endedWaitAt(m_lanes, node, moment);
     if (!interval || m_axis.rounds() == 0)
         return std::nullopt;
-    if (const auto found = m_finder.at(m_store, m_lanes, node, moment, m_axis.roundAt(moment)))
+    if (const auto found
+        = m_finder.at(m_navigator->store(), m_lanes, node, moment, m_axis.roundAt(moment)))
         return found;
     return WaitInterval{
         node, interval->begin, interval->end, WaitCause::Unexplained, noRank, noRank};
@@ -233,7 +238,7 @@ QString TimelineView::factsAt(const QPointF& pixel) const {
     if (lane && *lane < m_lanes.nodes() && laneDetail(m_axis, m_range, m_layout.plot.width()) < 0.5)
         return columnFacts(*lane, m_lanes, m_axis, m_axis.roundAt(timeAt(point.x() - 1)),
             m_axis.roundAt(timeAt(point.x() + 1)));
-    if (lane && damageAt(m_store.changes(), moment).frozen.contains(*lane))
+    if (lane && damageAt(m_navigator->store().changes(), moment).frozen.contains(*lane))
         return shortName(*lane, m_lanes.workers()) + u' ' + activityWord(Activity::Frozen);
     const auto index = lane && *lane < m_lanes.nodes() ? m_lanes.find(*lane, moment) : std::nullopt;
     if (!index)
@@ -336,12 +341,12 @@ const std::vector<WaitInterval>& TimelineView::waitsOnScreen() const {
     static const std::vector<WaitInterval> none;
     if (m_lanes.nodes() >= manyNodes && m_highlighted == TimePart::None && !m_selected)
         return none;
-    return m_finder.between(m_store, m_lanes, m_axis.roundAt(m_axis.timeAt(m_range.from)),
-        m_axis.roundAt(m_axis.timeAt(m_range.to)));
+    return m_finder.between(m_navigator->store(), m_lanes,
+        m_axis.roundAt(m_axis.timeAt(m_range.from)), m_axis.roundAt(m_axis.timeAt(m_range.to)));
 }
 
 std::vector<TimelineChange> TimelineView::changesOnScreen() const {
-    return timelineChanges(m_store.changes(), m_lanes.workers());
+    return timelineChanges(m_navigator->store().changes(), m_lanes.workers());
 }
 
 /// Of rounds that are wide enough to tell their messages apart.
@@ -355,8 +360,9 @@ void TimelineView::addStepDetails(TimelineScene& scene, const TimelineLayout& la
         senders[std::size_t(node)] = layout.showsMessagesOf(node);
     for (std::size_t round = first; round <= last; ++round) {
         const Step step = m_axis.step(round);
-        if (const auto slice = m_store.holds(step) ? m_store.excerpt(step, senders)
-                                                   : m_navigator->sliceAtHand(step)) {
+        if (const auto slice = m_navigator->store().holds(step)
+                ? m_navigator->store().excerpt(step, senders)
+                : m_navigator->sliceAtHand(step)) {
             addShownMessages(scene.messages, slice->messages, layout);
             std::ranges::copy(passesOf(*slice, m_lanes), std::back_inserter(scene.passes));
         }
@@ -374,7 +380,7 @@ void TimelineView::paintStill(QPainter& painter, const TimelineLayout& layout, b
         = screen && m_variantName.isEmpty() ? m_rounds->x() / m_scale - 4 : layout.header.right();
     const QString subtitle = shows() ? timelineSubtitle(m_axis, m_range) : QString();
     if (!shows()) {
-        paints.paintHeader(painter, subtitle, right, m_variantName);
+        paints.paintHeader(painter, subtitle, right, title());
         return paints.paintEmpty(painter, noRun());
     }
     const WaitInterval* selected = m_selected ? &*m_selected : nullptr;
@@ -382,13 +388,14 @@ void TimelineView::paintStill(QPainter& painter, const TimelineLayout& layout, b
     const auto selectedMessage
         = message ? std::optional(m_selection->current().message) : std::nullopt;
     TimelineScene scene{m_lanes, m_axis, m_range, waitsOnScreen(), selected, selectedLane(),
-        epochStarts(m_store.rounds(), m_store.epochs()), changesOnScreen(),
-        absencesIn(m_store.changes()), {}, selectedMessage, m_store.machines(), currentRound()};
+        epochStarts(m_navigator->store().rounds(), m_navigator->store().epochs()),
+        changesOnScreen(), absencesIn(m_navigator->store().changes()), {}, selectedMessage,
+        m_navigator->store().machines(), currentRound()};
     // Without overlap, very thin lanes show nothing of the messages, which can be millions.
     if (layout.labelEvery == 1 || m_lanes.isSharded()
-        || m_store.scenario().architecture.overlap != Overlap::None)
+        || m_navigator->store().scenario().architecture.overlap != Overlap::None)
         addStepDetails(scene, layout);
-    paints.paintHeader(painter, subtitle, paints.paintLegend(painter, scene, right), m_variantName);
+    paints.paintHeader(painter, subtitle, paints.paintLegend(painter, scene, right), title());
     paints.paintScene(painter, scene);
     if (screen && m_highlighted != TimePart::None)
         paintHighlight(painter, scene, layout, m_theme, m_highlighted);

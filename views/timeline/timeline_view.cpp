@@ -28,7 +28,6 @@ constexpr double longestRunSeconds = 1e7;
 TimelineView::TimelineView(RunNavigator* navigator, QWidget* parent)
     : TellingWidget(parent)
     , m_navigator(navigator)
-    , m_store(navigator->store())
     , m_player(navigator->player())
     , m_rounds(new ChoiceButton(tr("by step"), tr("Draw all steps with equal width"), this)) {
     PaintedAccessible::install(this, {QAccessible::Chart, [this] { return description(); }});
@@ -96,7 +95,7 @@ std::optional<StepRange> TimelineView::shownSteps() const {
 
 void TimelineView::beginRun() {
     m_cursor = {};
-    m_lanes.begin(m_store.scenario());
+    m_lanes.begin(m_navigator->store().scenario());
     m_axis.clear();
     m_finder.clear();
     m_selected.reset();
@@ -123,7 +122,7 @@ void TimelineView::addRowsAhead(const RunBatch& batch) {
 
 void TimelineView::refresh() {
     const std::size_t known = m_axis.rounds();
-    m_axis.update(m_store.rounds(), m_store.scenario().architecture);
+    m_axis.update(m_navigator->store().rounds(), m_navigator->store().scenario().architecture);
     if (m_axis.rounds() != known)
         m_finder.grown(known);
     // The animation can be ahead of the rows while a file is loading.
@@ -164,13 +163,13 @@ void TimelineView::takeFetched() {
 }
 
 std::optional<std::size_t> TimelineView::currentRound() const {
-    const auto round
-        = showsPlayhead() ? m_store.indexOf(m_player->slice().round.step) : std::nullopt;
+    const auto round = showsPlayhead() ? m_navigator->store().indexOf(m_player->slice().round.step)
+                                       : std::nullopt;
     return round && *round < m_axis.rounds() ? round : std::nullopt;
 }
 
 void TimelineView::takeRound() {
-    m_axis.update(m_store.rounds(), m_store.scenario().architecture);
+    m_axis.update(m_navigator->store().rounds(), m_navigator->store().scenario().architecture);
     if (m_follows && m_drag == Drag::None)
         fitNewest();
     else
@@ -218,8 +217,8 @@ std::size_t TimelineView::fittedRounds() const {
 std::optional<AxisRange> TimelineView::blocksAround(Time moment) const {
     constexpr double messagesShown = 12; // per worker
     const RoundSlice& slice = m_player->slice();
-    if (!supports(m_store.scenario(), Capability::GpuCosts) || !showsPlayhead() || slice.empty()
-        || !m_variantName.isEmpty())
+    if (!supports(m_navigator->store().scenario(), Capability::GpuCosts) || !showsPlayhead()
+        || slice.empty() || !m_variantName.isEmpty())
         return std::nullopt;
     const AxisRange step{m_axis.at(slice.round.begin), m_axis.at(slice.round.end)};
     const double parts
@@ -235,7 +234,7 @@ std::optional<AxisRange> TimelineView::blocksAround(Time moment) const {
 void TimelineView::fitNewest() {
     m_follows = true;
     m_wholeRun = false;
-    m_axis.update(m_store.rounds(), m_store.scenario().architecture);
+    m_axis.update(m_navigator->store().rounds(), m_navigator->store().scenario().architecture);
     if (m_axis.rounds() == 0)
         return;
     fitAround(currentRound().value_or(m_axis.rounds() - 1));

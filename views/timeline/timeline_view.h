@@ -122,6 +122,8 @@ private:
     void moveCursor(const TimelineCursor&);
 
     bool shows() const { return m_navigator->isShown() && m_axis.rounds() > 0; }
+    /// Empty for the usual one.
+    QString title() const;
     bool showsPlayhead() const;
     bool onPlayhead(const QPointF&) const;
     void select(const QPointF&);
@@ -138,7 +140,6 @@ private:
     void paintStill(QPainter&, const TimelineLayout&, bool screen) const;
 
     RunNavigator* m_navigator;
-    const RunStore& m_store;
     LensPlayer* m_player;
     Theme m_theme = Theme::light();
     Lanes m_lanes;

@@ -74,7 +74,7 @@ void Forks::ask() {
         return m_bench.say({lackText(store.scenario(), Capability::Forks)});
     const auto rounds = Step(store.rounds().size());
     Step round = rounds;
-    if (const auto at = m_bench.navigator->position())
+    if (const auto at = m_bench.navigator->position(); at && !m_bench.navigator->isPreview())
         round = std::min<Step>(Step(*at), round); // of a round under way the ones before it
     auto* dialog
         = new ForkDialog({session.recordPath(), settingsAtFork(store, round), *store.run(), rounds,

@@ -194,7 +194,7 @@ void Lessons::writePage(const LessonSource& source, const QString& path) {
 
 /// The run on screen, at the round where the lens stands.
 void Lessons::keepScene() {
-    if (!m_bench.player->hasSlice())
+    if (!m_bench.player->hasSlice() || m_bench.navigator->isPreview())
         return m_bench.say({tr("No step to bookmark yet. Start a run first.")});
     Scene scene;
     scene.scenario = m_bench.session.store().scenario();

@@ -243,7 +243,8 @@ void MainWindow::showScenario(const Scenario& scenario) {
     // Space means the motion from now on, no longer the button that was at hand before.
     // Of a window that is not yet shown nothing has the focus: Run would get it.
     const QWidget* focused = focusWidget();
-    if (m_bench.navigator->isShown() && (!focused || m_runBar->isAncestorOf(focused)))
+    if (m_bench.navigator->isShown() && !m_bench.navigator->isPreview()
+        && (!focused || m_runBar->isAncestorOf(focused)))
         m_runPage->setFocus();
 }
 

@@ -105,7 +105,7 @@ void PythonRuns::connectPanel() {
         const Session& session = m_bench.session;
         const std::optional<EndRow>& end = session.store().end();
         if (session.state() == SessionState::Idle && session.failed()
-            && m_bench.navigator->isShown() && end
+            && m_bench.session.showsScenario() && end
             && (end->topic == Topic::CodeFailed || end->topic == Topic::CodeDeadlock)
             && !std::exchange(m_showedStop, true))
             showStop();

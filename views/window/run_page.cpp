@@ -9,7 +9,6 @@
 #include "views/code/source_panel.h"
 #include "views/playback/lens_player.h"
 #include "views/playback/playback_bar.h"
-#include "views/portable/moment/stage_words.h"
 #include "views/stage/stage_view.h"
 #include "views/timeline/timeline_view.h"
 #include "views/widgets/enlarge_area.h"
@@ -140,6 +139,10 @@ void RunPage::setPresenting(bool presenting) {
         enlarged->click();
 }
 
+void RunPage::enablePreview() {
+    m_preview.emplace(m_bench.runModel).setActive(isVisible());
+}
+
 void RunPage::addControl(QWidget* control) {
     m_controlRow->insertWidget(m_controlRow->count() - 1, control);
 }
@@ -183,28 +186,6 @@ void RunPage::placePlayback() {
             : m_pictureColumn->insertWidget(1, m_playback);
     m_playback->setBrief(isBrief);
     m_playback->show();
-}
-
-/// The animation's key leaves out what the displayed phase does not have.
-void RunPage::showPhase() {
-    const RunStore& store = m_bench.session.store();
-    const RunTotalsPointer& totals = m_bench.results.totals();
-    const std::size_t index = store.phaseOf(m_bench.results.step());
-    QStringList absent;
-    if (totals && m_bench.results.tried().displayed() && index < totals->phases.size()) {
-        const PhaseSummary& phase = totals->phases[index];
-        const auto lacks = [&phase](Time NodeAccount::* state) {
-            return std::ranges::count(phase.accounts, Time{}, state) == std::ssize(phase.accounts);
-        };
-        for (const auto& [word, isAbsent] :
-            {std::pair{contributionWord(Contribution::Stale), phase.stale == 0},
-                {contributionWord(Contribution::Skipped), phase.skipped == 0},
-                {activityWord(Activity::Waiting), lacks(&NodeAccount::wait)},
-                {activityWord(Activity::Sending), store.nodes().size() == 1}})
-            if (isAbsent)
-                absent << word;
-    }
-    m_animation->omitFromKey(absent);
 }
 
 /// The headline's pair decides the picture, and which panels have something to show.
@@ -285,7 +266,6 @@ void RunPage::connectViews() {
     baselines->setEntries([this] { return baselineEntries(m_bench.setup.current()); });
     connect(baselines, &BaselineButton::chosen, &m_bench.setup, &SetupEdits::setBaseline);
     connect(m_status->headline(), &Headline::offerAccepted, &m_bench.setup, &SetupEdits::accept);
-    connect(&m_bench.results, &RunResults::changed, this, &RunPage::showPhase);
     connect(&m_bench.results, &RunResults::changed, this, &RunPage::showPair);
     connect(m_workers, &WorkerPanel::barsChanged, this, &RunPage::showPair);
     connect(m_status, &StatusStrip::priceWanted, this, &RunPage::togglePrice);
@@ -420,11 +400,15 @@ void RunPage::changeEvent(QEvent* event) {
 
 void RunPage::showEvent(QShowEvent*) {
     m_bench.player->setShown(true);
+    if (m_preview)
+        m_preview->setActive(true);
     showPanels();
 }
 
 void RunPage::hideEvent(QHideEvent*) {
     m_bench.player->setShown(false);
+    if (m_preview)
+        m_preview->setActive(false);
 }
 
 } // namespace ringside

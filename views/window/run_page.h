@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "views/results/setup_preview.h"
 #include "views/window/workbench.h"
 
 class QBoxLayout;
@@ -45,6 +46,8 @@ public:
     QWidget* controls() const { return m_controls; }
     /// Before the *Details* button.
     void addControl(QWidget* control);
+    /// From now on, it plays simulated steps of a setup that has not run.
+    void enablePreview();
     /// Adds the commands that hide panels and reset their sizes.
     void addCommands(QMenu* menu);
 
@@ -60,7 +63,6 @@ private:
     void makeDetailsButton();
     void placePlayback();
     void showPanels();
-    void showPhase();
     void showPair();
     bool hasLearningPrice() const;
     void togglePrice();
@@ -70,6 +72,7 @@ private:
     void saveSplits();
 
     Workbench& m_bench;
+    std::optional<SetupPreview> m_preview;
     StageView* m_animation;
     TimelineView* m_timeline;
     LearningView* m_learning;

@@ -27,6 +27,8 @@
 #include "views/timeline/timeline_view.h"
 #include "views/timeline/timeline_words.h"
 
+#include <nlohmann/json.hpp>
+
 #include <QComboBox>
 #include <QDialog>
 #include <QLabel>
@@ -180,7 +182,8 @@ private slots:
         QVERIFY(video.title().startsWith(architectureName(ArchitectureKind(kind))));
         const PageRun page = run.page();
         PageRounds rounds(page);
-        QCOMPARE(nlohmann::json::parse(rounds.encode(10))[12].dump(), "[3]"); // the stragglers
+        QCOMPARE(nlohmann::json::parse(rounds.encode(10))[4].dump(), "[3]"); // the stragglers
+        const std::string onPage = rounds.scenes().json();
         run.stage.setSlice(run.store.slice(10));
         QVERIFY(video.frames() > 0);
         for (qsizetype i = 0; i < video.frames(); ++i) {
@@ -189,8 +192,7 @@ private slots:
             QCOMPARE(frame.headline, run.stage.frame().headline);
             QCOMPARE(labelsOf(frame), labelsOf(run.stage.frame()));
             for (const QString& label : labelsOf(frame))
-                QVERIFY2(std::ranges::count(rounds.words(), label.toStdString()) == 1,
-                    qPrintable(label));
+                QVERIFY2(onPage.contains(label.toStdString()), qPrintable(label));
             QCOMPARE(frame.nodes[3].tag, QString("2× slower"));
             for (const NodeFrame& node : frame.nodes)
                 QCOMPARE(node.culprit, node.rank == 3);

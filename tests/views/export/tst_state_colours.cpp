@@ -60,7 +60,7 @@ QRgb meanColour(const QImage& image, const CardPlace& card, QRgb completeSum) {
             const double distance = QLineF(card.rect.center(), QPointF(x + 0.5, y + 0.5)).length();
             if (card.style == CardStyle::Disc && distance > card.rect.width() / 2 - 0.5)
                 continue;
-            if (card.style == CardStyle::Round && distance > roundMetrics.inner * rect.width())
+            if (card.style == CardStyle::Round && distance > 0.285 * rect.width())
                 continue; // the sectors show sums
             const QRgb pixel = image.pixel(x, y);
             if (pixel == completeSum)

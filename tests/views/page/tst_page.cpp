@@ -145,12 +145,13 @@ private slots:
         run.result = pageResult(run, runAnswer(readComparedRun(run.file)));
         const auto data
             = nlohmann::json::parse(pageData(run, {}, 1, [](double) { return true; }).json);
-        QVERIFY(data["waits"]["rows"][3]["text"] == "dead");
-        QVERIFY(std::ranges::any_of(data["layouts"][0]["links"],
-            [](const nlohmann::json& link) { return link[0] == 2 && link[1] == 0; }));
-        // A fifth entry in a heading keeps the centre empty, which that link crosses.
-        QCOMPARE(data["rounds"].back()[7].back()[1].size(), 5);
-        QCOMPARE(data["rounds"].front()[7].back()[1].size(), 4);
+        const auto& scenes = data["scenes"];
+        const int item = data["panel"]["rows"]["item"], description = scenes["items"][item][1];
+        QVERIFY(scenes["words"][description].get<std::string>().contains("W3: dead"));
+        const auto isBypass = [](const nlohmann::json& word) {
+            return word.get<std::string>().ends_with("in transit from W2 to W0.");
+        };
+        QVERIFY(std::ranges::any_of(scenes["words"], isBypass));
     }
 
     void everyKindKeepsItsSize_data() {

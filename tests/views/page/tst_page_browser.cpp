@@ -9,19 +9,20 @@
 #include "tests/views/session/recorded_run.h"
 #include "views/page/page_writer.h"
 #include "views/portable/moment/lens_clock.h"
+#include "views/portable/moment/stage_words.h"
 #include "views/portable/scene/scenes.h"
+#include "views/portable/stage/node_card.h"
+#include "views/portable/stage/stage_labels.h"
 #include "views/stage/stage_view.h"
 
 #include <QJsonArray>
-#include <QJsonDocument>
+#include <QJsonObject>
 #include <QTemporaryDir>
 #include <QTest>
 
 using namespace ringside;
 
 namespace {
-
-constexpr double nearEnough = 0.5; ///< pixels
 
 /// The window's stage with a whole run in it.
 struct Window {
@@ -57,40 +58,51 @@ struct Window {
     std::size_t count = 0;
 };
 
-QString wordsOf(const NodeFrame& node) {
-    const QString held
-        = node.activations ? QString("%1 stored").arg(node.activations->microbatches) : node.buffer;
-    return QStringList{node.action, node.detail, node.tag, node.role, held, node.damage,
-        node.shownNote(), QString::number(int(node.activity()))}
-        .join(QLatin1Char('|'));
+/// The title, the descriptions and the shapes of step %1 at time %2, in layout %3.
+const QString shownOnPage = QStringLiteral(
+    "(({ runs: [run], stages, shownAt }) => { const round = run.roundAt(%1), t = %2;"
+    " const items = shownAt(round.uses, t);"
+    " return { head: stages[0].title(round, t, false),"
+    " said: items.map(item => run.scenes.description(item)),"
+    " shapes: items.flatMap(item => run.scenes.shapes(item, %3)) }; })(ringside)");
+
+/// What the GUI paints of a frame, apart from its links.
+std::vector<SceneShape> shapesInWindow(
+    const Window& window, const Scenario& scenario, const StageLayout& layout) {
+    const StageFrame& frame = window.stage.frame();
+    StageScene scene;
+    if (layout.scene)
+        scene = sceneOf({scenario, window.slice, SliceIndex(window.slice, scenario), {}},
+            layout.scene->area, layout.scene->textSize);
+    else
+        for (const PlacedMark& mark : placeMarks(frame, layout))
+            scene.add(markShape(mark, layout, markDetail(frame, layout)));
+    for (const NodeFrame& node : frame.nodes) {
+        const CardLook look = cardLook(node, layout.cards[std::size_t(node.rank)].style);
+        drawCard(scene, layout, look, node.progress.value_or(0));
+        drawCardExtras(scene, layout, look);
+    }
+    drawLabels(
+        scene, layout, linksOf(scenario), stageLabels(frame, layout, trafficSentence(scenario)));
+    std::erase_if(
+        scene.shapes, [&](const SceneShape& shape) { return !shape.lifetime.contains(frame.at); });
+    return scene.shapes;
 }
 
-/// What the player says of a moment, in the form of wordsOf().
-const QString saidOnPage = QStringLiteral(
-    "(() => { const { runs, stages } = ringside, run = runs[0], round = run.roundAt(%1), t = %2;"
-    " return { head: stages[0].title(round, t, false), nodes: run.names.map((_, node) => {"
-    " const n = run.nodeAt(round, node, t);"
-    " return [n.action, n.detail, n.tag, n.role, n.buffer, n.damage, n.note, n.activity]"
-    ".join('|'); }) }; })()");
-/// Places of the messages on a stage of that width: x, y, radius, count, label.
-const QString placesOnPage
-    = QStringLiteral("(() => { const { runs, marksAt, layoutFor } = ringside, run = runs[0];"
-                     " return marksAt(run.roundAt(%1), %2, layoutFor(run, %3)).marks.map("
-                     "m => [m.x, m.y, m.radius, m.count, m.message.label]); })()");
-
-/// How far the nearest of the page's marks is from one of the window's.
-double distanceTo(const PlacedMark& mark, const QPointF& origin, const QJsonArray& places) {
-    double nearest = 1e9;
-    for (const auto& place : places) {
-        const QPointF centre(place[0].toDouble(), place[1].toDouble());
-        const bool alike = place[3].toInt() == mark.count
-            && (mark.count > 1 || place[4].toString() == mark.message->label);
-        if (alike)
-            nearest = std::min(nearest,
-                QLineF(centre, mark.centre - origin).length()
-                    + std::abs(place[2].toDouble() - mark.radius));
-    }
-    return nearest;
+bool isAlike(const SceneShape& shape, Time at, const QJsonValue& drawn) {
+    const QJsonValue rect = drawn[u"rect"];
+    const QRectF place(
+        rect[0].toDouble(), rect[1].toDouble(), rect[2].toDouble(), rect[3].toDouble());
+    // Key frames approximate a message's path, and a trigger is far shorter than the page's times
+    // are meant for.
+    const bool isTrigger = shape.kind == SceneShape::Kind::Polygon && shape.ink == Ink::Sending;
+    const double tolerance = isTrigger ? 10 : shape.ink == Ink::Sending ? 5 : 1;
+    return drawn[u"kind"].toInt() == int(shape.kind)
+        && drawn[u"ink"].toString().toStdString() == inkNames[std::size_t(shape.ink)]
+        && drawn[u"text"].toString().section(u'\n', 0, 0) == shape.text
+        && std::abs(drawn[u"arc"][1].toDouble() - shape.arcLength) < 0.002
+        && std::abs(place.width() - shape.rectAt(at).width()) < 1
+        && QLineF(place.center(), shape.rectAt(at).center()).length() < tolerance;
 }
 
 } // namespace
@@ -113,70 +125,44 @@ class TestPageBrowser : public QObject {
         m_browser->value(QStringLiteral("document.getElementById('lanes').focus()"));
     }
     QString now() { return m_browser->value(QStringLiteral("location.hash")).toString(); }
-    void compareWords(const StageFrame& frame, int round, double t) {
-        const QJsonValue said = m_browser->value(saidOnPage.arg(round).arg(t, 0, 'g', 17));
-        QCOMPARE(said[QStringLiteral("head")].toString(), titleOf(frame));
-        for (const NodeFrame& node : frame.nodes)
-            QCOMPARE(said[QStringLiteral("nodes")][node.rank].toString(), wordsOf(node));
-    }
     /// The page shows a moment at the same second of its replay as the GUI.
     void compareClock(const RoundSlice& slice, int round, double t) {
         const LensClock clock(slice);
         const QString call = "ringside.clockOf(ringside.runs[0].roundAt(%1)).screenAt(%2)";
         const double onPage = m_browser->value(call.arg(round).arg(t, 0, 'g', 17)).toDouble();
         const double expected = clock.screenAt(slice.round.begin + Time::fromSeconds(t));
-        QVERIFY2(std::abs(onPage - expected) < 0.03 * clock.duration(),
+        QVERIFY2(std::abs(onPage - expected) < 0.005 * clock.duration(),
             qPrintable(QString("%1 instead of %2").arg(onPage).arg(expected)));
     }
 
-    void compareShapes(const StageScene& scene, Time at, const QJsonArray& onPage) {
-        qsizetype next = 0;
-        for (const SceneShape& shape : scene.shapes) {
-            if (!shape.lifetime.contains(at))
-                continue;
-            const QJsonValue drawn = onPage.at(next++), rect = drawn[u"rect"];
-            const QRectF place(
-                rect[0].toDouble(), rect[1].toDouble(), rect[2].toDouble(), rect[3].toDouble());
-            QCOMPARE(drawn[u"text"].toString(), shape.text);
-            QVERIFY(
-                QLineF(place.center() + scene.area.topLeft(), shape.rectAt(at).center()).length()
-                < 2 * nearEnough);
-            ++m_compared;
-        }
-        QCOMPARE(next, onPage.size());
-    }
-
-    void comparePlaces(const Window& window, const Scenario& scenario, int round, double t) {
+    void compareScenes(const Window& window, const Scenario& scenario, int round, double t) {
         const StageFrame& frame = window.stage.frame();
-        for (const QSizeF& size : {QSizeF(960, 440), QSizeF(380, 470)}) {
-            const StageLayout layout = layoutStage(scenario, QRectF(QPointF(), size));
-            if (layout.scene) {
-                const QString call = "(({ runs: [run], shapesAt, layoutFor }) => "
-                                     "shapesAt(run.roundAt(%1), %2, layoutFor(run, %3)))(ringside)";
-                compareShapes(
-                    sceneOf({scenario, window.slice, SliceIndex(window.slice, scenario), {}},
-                        layout.scene->area, layout.scene->textSize),
-                    frame.at,
-                    m_browser->value(call.arg(round).arg(t, 0, 'g', 17).arg(size.width()))
-                        .toArray());
-                continue;
+        for (const auto& [version, size] : {std::pair{0, QSizeF(960, 440)}, {2, {380, 470}}}) {
+            const QJsonValue shown
+                = m_browser->value(shownOnPage.arg(round).arg(t, 0, 'g', 17).arg(version));
+            QCOMPARE(shown[u"head"].toString(), titleOf(frame));
+            for (const NodeFrame& node : frame.nodes) {
+                const QString said = shortName(node.rank, scenario.cluster.workers) + ": "
+                    + nodeInWords(node) + '.';
+                QVERIFY2(shown[u"said"].toArray().contains(said), qPrintable(said));
             }
-            const QJsonArray places
-                = m_browser->value(placesOnPage.arg(round).arg(t, 0, 'g', 17).arg(size.width()))
-                      .toArray();
-            const std::vector<PlacedMark> marks = placeMarks(frame, layout);
-            QCOMPARE(places.size(), qsizetype(marks.size()));
-            // A page rounds times to suit its usual message; a control message is far shorter.
-            for (const PlacedMark& mark : marks)
-                QVERIFY2(distanceTo(mark, layout.body.topLeft(), places)
-                        < (mark.message->mark == Mark::Triangle ? 20 : 1) * nearEnough,
-                    qPrintable(QString("round %1: \"%2\" at %3, %4 is not among ")
-                                   .arg(round)
-                                   .arg(mark.message->label)
-                                   .arg(mark.centre.x() - layout.body.left())
-                                   .arg(mark.centre.y() - layout.body.top())
-                        + QJsonDocument(places).toJson(QJsonDocument::Compact)));
-            m_compared += marks.size();
+            QJsonArray drawn = shown[u"shapes"].toArray();
+            for (const SceneShape& shape :
+                shapesInWindow(window, scenario, layoutStage(scenario, {QPointF(), size}))) {
+                const auto found = std::find_if(drawn.begin(), drawn.end(),
+                    [&](const QJsonValue& one) { return isAlike(shape, frame.at, one); });
+                QVERIFY2(found != drawn.end(),
+                    qPrintable(QString("round %1: kind %2, \"%3\" at %4, %5")
+                            .arg(round)
+                            .arg(int(shape.kind))
+                            .arg(shape.text)
+                            .arg(shape.rect.center().x())
+                            .arg(shape.rect.center().y())));
+                drawn.erase(found);
+                ++m_compared;
+            }
+            for (const auto& link : drawn)
+                QCOMPARE(link.toObject()[u"kind"].toInt(), int(SceneShape::Kind::FlatLine));
         }
     }
     std::size_t m_compared = 0;
@@ -221,8 +207,7 @@ private slots:
                     continue;
                 const double t = window.show(round, share);
                 compareClock(window.slice, int(round), t);
-                compareWords(window.stage.frame(), int(round), t);
-                comparePlaces(window, scenario, int(round), t);
+                compareScenes(window, scenario, int(round), t);
                 if (QTest::currentTestFailed())
                     return;
             }

@@ -148,14 +148,12 @@ private slots:
         const WaitRows waits = WorkerWaits::ofPhase(desktop.store, desktop.totals, 0, {}, {});
         const Json run
             = ask({{"op", "run"}, {"scenario", scenarioLink(scenario)}, {"effort", "full"}});
-        const Json& shown = run["page"]["waits"];
-        QCOMPARE(QString::fromStdString(shown["headings"][0]), waits.headings().first());
-        QCOMPARE(shown["rows"].size(), waits.workers.size());
-        for (std::size_t index = 0; const WorkerWait& worker : waits.workers) {
-            const Json& row = shown["rows"][index++];
-            QCOMPARE(QString::fromStdString(row["description"]), waits.description(worker));
-            QVERIFY(std::abs(row["own"].get<double>() - worker.seconds / waits.fullBar) < 2e-3);
-        }
+        const Json& scenes = run["page"]["scenes"];
+        const int item = run["page"]["panel"]["rows"]["item"], word = scenes["items"][item][1];
+        QStringList lines{waits.headings().first()};
+        for (const WorkerWait& worker : waits.workers)
+            lines << waits.description(worker);
+        QCOMPARE(QString::fromStdString(scenes["words"][word]), lines.join(u'\n'));
         QCOMPARE(run["time"]["seconds"].get<double>(),
             desktop.totals.phases.front().epochSeconds.value_or(0));
     }

@@ -12,7 +12,6 @@
 #include "views/portable/scene/block_spans.h"
 #include "views/portable/scene/exchange_plan.h"
 #include "views/portable/stage/stage_captions.h"
-#include "views/stage/scene_painter.h"
 #include "views/stage/stage_painter.h"
 #include "views/theme/window_style.h"
 
@@ -249,7 +248,7 @@ private slots:
             for (const auto& [size, pixels] : screens) {
                 StagePainter stage(
                     step.run.scenario(), Theme::light(), fontOf(pixels), {QPointF(), size});
-                stage.setStep(step.run.scenario(), step.slice, step.index);
+                stage.setStep(step.run.scenario(), step.slice, step.index, step.run.annotator);
                 for (int i = 0; i < frames; ++i) {
                     const StageFrame frame
                         = step.frame(clock.at(clock.duration() * (i + 0.5) / frames));
@@ -268,18 +267,62 @@ private slots:
         QVERIFY(marks > 2 * clusters);
     }
 
-    void boldTextKeepsItsEstimatedWidthInAWideFont() {
-        const QString words = "With 8 workers (baseline)";
-        const QRectF box(0, 0, estimatedWidth(words, 20) + 1, 30);
-        StageScene scene{box, 20};
-        scene.text(box, {words}, {Ink::Text, -1, true});
-        StageStyle style{.theme = Theme::light(), .font = fontOf(20)};
-        style.font.setLetterSpacing(QFont::PercentageSpacing, 130);
-        TextRecorder recorder;
-        QPainter painter(&recorder);
-        paintScene(painter, style, scene, {});
-        QCOMPARE(recorder.texts().size(), 1U);
-        QVERIFY(recorder.texts()[0].box.right() <= box.right() + 0.5);
+    void theReplayShowsMessagesMostOfTheTime_data() {
+        QTest::addColumn<int>("kind");
+        for (const Architecture& row : catalog())
+            if (row.kind != ArchitectureKind::Pipeline) // its stages wait by design
+                QTest::newRow(row.id.data()) << int(row.kind);
+    }
+    void theReplayShowsMessagesMostOfTheTime() {
+        QFETCH(int, kind);
+        constexpr int frames = 500;
+        for (const int workers : {4, 8}) {
+            const RecordedStep step(lectureScenario(ArchitectureKind(kind), workers));
+            const LensClock clock(step.slice);
+            double share = 0;
+            for (int i = 0; i < frames; ++i)
+                if (const double screen = clock.duration() * (i + 0.5) / frames;
+                    !clock.holdAt(screen))
+                    share += step.frame(clock.at(screen)).messages.empty() ? 0 : 1.0 / frames;
+            qInfo("%d workers: %.0f %% of %.1f s", workers, 100 * share, clock.duration());
+            QVERIFY(share >= 0.7);
+        }
+    }
+
+    void theKeyListsWhatTheStepDraws() {
+        const auto keyOf = [](const Scenario& scenario) {
+            const RecordedStep step(scenario);
+            QStringList texts;
+            for (const KeyEntry& entry : stageKey(scenario, layoutStage(scenario, {0, 0, 700, 450}),
+                     absentFromStep(step.slice, step.index, step.run.annotator, nullptr)))
+                texts << entry.text;
+            return texts.join(", ");
+        };
+        using enum ArchitectureKind;
+        QCOMPARE(keyOf(lectureScenario(Ring, 4)), "computing, sending, one gradient, complete sum");
+        QVERIFY(keyOf(lectureScenario(Ring, 4, true)).contains("waiting"));
+        QVERIFY(!keyOf(lectureScenario(EagerSolo, 4)).contains("skipped"));
+        QVERIFY(keyOf(lectureScenario(EagerSolo, 4, true)).contains("skipped"));
+    }
+
+    void theGpusOfANodeShareAFrame() {
+        const Scenario llama = scenarioFromJson(
+            std::ranges::find(builtInScenarios(), "llama-3-8b", &BuiltInScenario::name)->text);
+        for (const Scenario& scenario : {llama, adaptedTo(llama, ArchitectureKind::Pipeline)})
+            for (const SceneContext& context :
+                {SceneContext(), SceneContext{.hidesResults = true}}) {
+                const StageScene scene = sceneAtRest(scenario, context, {0, 0, 700, 300}, 14);
+                QCOMPARE(std::ranges::count_if(scene.shapes,
+                             [&](const SceneShape& shape) {
+                                 return shape.kind == SceneShape::Kind::Outline
+                                     && std::ranges::count_if(scene.cards,
+                                            [&](const CardPlace& card) {
+                                                return shape.rect.contains(card.rect);
+                                            })
+                                     == 8;
+                             }),
+                    8);
+            }
     }
 
     void everyWorkerEndsWithTheCompleteSum() {

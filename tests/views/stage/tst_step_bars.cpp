@@ -69,7 +69,7 @@ class StepBarsTest : public QObject {
         int coloured = 0;
         for (const SceneShape& shape : picture.scene.shapes) {
             QVERIFY(QRectF(QPointF(), size).adjusted(-1, -1, 1, 1).contains(shape.rect.center()));
-            if (shape.text.isEmpty())
+            if (shape.text.isEmpty() || shape.style.flow == TextStyle::Flow::Continues)
                 continue;
             for (const QRectF& other : texts)
                 QVERIFY2(
@@ -144,22 +144,34 @@ private slots:
         QVERIFY(scene.shapes.back().size >= 1.5 * 20 && scene.shapes.back().rect.right() <= 500);
     }
 
+    void aPipelineSharesItsTimeAxisWithTheBaseline_data() {
+        QTest::addColumn<QString>("setting");
+        for (const char* setting : {"bandwidth=10Mbit/s", "bandwidth=1Mbit/s", "bandwidth=10Gbit/s",
+                 "cluster.jitter_s=2ms"})
+            QTest::newRow(setting) << setting;
+    }
     void aPipelineSharesItsTimeAxisWithTheBaseline() {
+        QFETCH(const QString, setting);
         const ComparedSetup setup
-            = choosing(start({"bandwidth=10Mbit/s"}), ArchitectureKind::Pipeline);
+            = choosing(start({setting.toStdString()}), ArchitectureKind::Pipeline);
         const std::optional<BaselineStep> step = baselineStepOf(barsOf(setup));
         QVERIFY(step);
         const ScenarioRequest eight = setup.request.withWorkers(8);
         QVERIFY(!baselineStepOf(barsOf(afterChoice(setup, eight)))); // two steps against one
         const StageScene scene
             = sceneAtRest(setup.scenario, {.baselineStep = step}, {0, 0, 860, 420}, 18);
-        QRectF lane, bar;
+        QRectF lane, bar, sending;
         for (const SceneShape& shape : scene.shapes)
-            if (shape.kind == SceneShape::Kind::Box)
+            if (shape.kind == SceneShape::Kind::Box) {
                 (shape.ink == Ink::Inactive ? lane : bar) |= shape.rect;
+                sending = shape.ink == Ink::Sending ? shape.rect : sending;
+            }
         const BaselineStep times = step.value_or(BaselineStep());
+        const double share = times.ownSeconds / times.seconds;
         QCOMPARE(bar.left(), lane.left());
-        QVERIFY(std::abs(lane.width() / bar.width() - times.ownSeconds / times.seconds) < 0.01);
+        QVERIFY(std::abs(lane.width() / bar.width() - (share < 0.3 ? 1 : share)) < 0.01);
+        QVERIFY(
+            std::abs(sending.width() / bar.width() + times.computing / times.seconds - 1) < 0.01);
     }
 
     /// Thakur, Rabenseifner and Gropp (2005): 2 (w - 1) and 2 log2 w hops, for the same bytes.

@@ -179,22 +179,26 @@ double pace(const RoundSlice& slice, std::vector<Stretch>& stretches, const Lens
     double holds) {
     using enum Stretch::Kind;
     constexpr double maxWaitShare = 0.8; // a frozen worker can stall a round for any time
+    constexpr double maxComputeShare = 0.16; // of the exchange, which is the subject
     const double computing = totalOf(stretches, AllComputing, &Stretch::length),
                  communicating = totalOf(stretches, Communicating, &Stretch::length),
                  waiting = totalOf(stretches, Waiting, &Stretch::length);
     const double share = std::min(maxWaitShare, waiting / (computing + communicating + waiting));
     const double rest = (1 - share) * settings.roundSeconds;
     const double speed = std::max(
-        communicating / (0.7 * rest), medianSeconds(slice) / (0.25 * settings.roundSeconds));
-    const double computeSpeed = std::max(speed, computing / (0.3 * rest));
+        communicating / (0.7 * rest), medianSeconds(slice) / (0.4 * settings.roundSeconds));
     const double perMessage = secondsPerMessage(slice, stretches, settings);
-    double others = holds;
-    for (Stretch& stretch : stretches)
-        if (stretch.kind != Waiting) {
-            stretch.seconds = secondsAt(
-                stretch, stretch.kind == AllComputing ? computeSpeed : speed, perMessage);
-            others += stretch.seconds;
-        }
+    const auto play = [&](Stretch::Kind kind, double atSpeed) {
+        for (Stretch& stretch : stretches)
+            if (stretch.kind == kind)
+                stretch.seconds = secondsAt(stretch, atSpeed, perMessage);
+        return totalOf(stretches, kind, &Stretch::seconds);
+    };
+    const double exchange = play(Communicating, speed);
+    const double computeSeconds
+        = std::clamp(maxComputeShare * exchange, (exchange > 0 ? 0.08 : 0.3) * rest, 0.3 * rest);
+    const double computeSpeed = std::max(speed, computing / computeSeconds);
+    const double others = holds + exchange + play(AllComputing, computeSpeed);
     if (waiting > 0)
         fitWaits(stretches, std::max(others, 0.2 * rest) * share / (1 - share), perMessage);
     return speed > 0 ? speed : computeSpeed;

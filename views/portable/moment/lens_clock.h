@@ -28,7 +28,7 @@ struct Fold {
 /// Maps seconds on screen to cluster time for one recorded round, piecewise linearly.
 ///  * Communication plays at one speed, slowed where a shorter message needs its messageSeconds,
 ///    within [slowest, fastest].
-///  * Stretches in which every worker computes are shortened.
+///  * Stretches in which every worker computes are shortened to a sixth of the communication.
 ///  * Waiting for another node has the same share of the screen time as of the round.
 ///  * The passes of a split model are never shortened: see scheduleSeconds().
 ///  * At an update and at the end of the round the clock holds.

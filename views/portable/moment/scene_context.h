@@ -4,7 +4,6 @@
 #include "engine/reasons/mechanisms.h"
 #include "engine/record/stored_baseline.h"
 #include "engine/scenario/scenario.h"
-#include "engine/simulated/step_pattern.h"
 
 #include <QString>
 
@@ -17,7 +16,7 @@ namespace ringside {
 struct BaselineStep {
     QString name;
     double seconds = 0, ownSeconds = 0;
-    std::vector<StepPattern::Span> spans;
+    double computing = 0, sending = 0; ///< in seconds; the rest is idle
     double bytes = 0; ///< that a worker sends; 0 where stages send different amounts
     bool operator==(const BaselineStep&) const = default;
 };

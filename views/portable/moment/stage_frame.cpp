@@ -199,10 +199,11 @@ QString titleOf(const StageFrame& frame) {
             : QStringLiteral("%1: %2").arg(roundText(frame.number), frame.sentence));
 }
 
-QString replayTitleOf(const StageFrame& frame) {
-    return frame.sentence.isEmpty()
-        ? titleOf(frame)
-        : StageText::tr("Replay of step %1: %2").arg(countText(frame.number + 1), frame.sentence);
+QString replayTitleOf(const StageFrame& frame, bool isSimulated) {
+    return frame.sentence.isEmpty() ? titleOf(frame)
+                                    : (isSimulated ? StageText::tr("Simulated step %1: %2")
+                                                   : StageText::tr("Replay of step %1: %2"))
+                                          .arg(countText(frame.number + 1), frame.sentence);
 }
 
 const StateEvent* stateAt(const std::vector<StateEvent>& states, Time t) {

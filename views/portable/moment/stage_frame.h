@@ -135,7 +135,8 @@ struct StageFrame {
 QString titleOf(const StageFrame&);
 
 /// The same for a screen whose other parts follow the training: "Replay of step 3: ...".
-QString replayTitleOf(const StageFrame&);
+/// Before a run, it is "Simulated step 3: ...".
+QString replayTitleOf(const StageFrame&, bool isSimulated = false);
 
 /// One of the slice's messages, without its position.
 MessageFrame messageFrameOf(std::size_t message, const RoundSlice&, const SliceIndex&);

@@ -23,18 +23,13 @@ namespace {
 using Json = nlohmann::json;
 
 WaitTotals waitTotalsOf(const PageRun& run) {
-    WaitTotals totals{.seconds = std::vector<double>(static_cast<std::size_t>(run.workers())),
-        .elapsed = run.length().seconds(),
-        .steps = static_cast<double>(run.store.gradients()) / run.workers()};
-    for (const NodeAccount& account : run.store.accounts())
-        if (account.node < run.workers())
-            totals.seconds[static_cast<std::size_t>(account.node)] = account.wait.seconds();
+    std::vector<Rank> stragglers;
     for (Rank worker = 0; const double factor : run.annotator.computes().meanFactors()) {
         if (factor >= stragglerThreshold)
-            totals.stragglers.push_back(worker);
+            stragglers.push_back(worker);
         ++worker;
     }
-    return totals;
+    return WaitTotals::ofRun(run.store, run.length(), stragglers);
 }
 
 double fourDecimals(double value) {

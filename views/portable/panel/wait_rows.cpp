@@ -48,6 +48,16 @@ std::optional<ModelInput> waitsBaselineInput(const Phase& phase, const Scenario&
     return simulationInput(baseline);
 }
 
+WaitTotals WaitTotals::ofRun(const RunStore& store, Time length, std::vector<Rank> stragglers) {
+    const int workers = store.scenario().cluster.workers;
+    WaitTotals totals{std::vector<double>(static_cast<std::size_t>(workers)), std::move(stragglers),
+        length.seconds(), static_cast<double>(store.gradients()) / workers};
+    for (const NodeAccount& account : store.accounts())
+        if (account.node < workers)
+            totals.seconds[static_cast<std::size_t>(account.node)] = account.wait.seconds();
+    return totals;
+}
+
 bool WaitRows::isNotable() const {
     return elapsed > 0 && std::ranges::any_of(workers, [this](const WorkerWait& worker) {
         return worker.seconds > 0.01 * elapsed;
@@ -130,6 +140,9 @@ QStringList WaitRows::headings() const {
     if (elapsed <= 0)
         return {tr("Waiting per worker"), tr("Waited")};
     const QString time = waitText(elapsed), count = countText(std::llround(steps));
+    if (const QString heading = tr("Waited in %1 simulated steps").arg(count); isPreview)
+        return {baseline.isEmpty() ? heading : tr("%1: %2 → this setup").arg(heading, baseline),
+            heading, tr("Waited (simulated)")};
     if (!baseline.isEmpty()) // its waits may be longer than this run
         return {(followsChange ? tr("Waited in %2 steps after the change: %1 → this run")
                                : tr("Waited in %2 steps: %1 → this run"))

@@ -37,6 +37,9 @@ struct WaitTotals {
     double elapsed = 0;
     double steps = 0; ///< gradients per worker
     bool followsChange = false;
+
+    /// Of a complete run, from its accounts.
+    static WaitTotals ofRun(const RunStore&, Time length, std::vector<Rank> stragglers);
 };
 
 /// The numbers and texts of the panel with a row per worker.
@@ -49,6 +52,7 @@ public:
     double steps = 0; ///< gradients per worker
     double fullBar = 1; ///< seconds
     bool followsChange = false;
+    bool isPreview = false; ///< of some simulated steps
     QString baseline; ///< its name; empty if its waits are unknown or not comparable
 
     static WaitRows unknown(int workers);

@@ -215,8 +215,9 @@ void drawMemoryScene(StageScene& scene, const SceneInput& input) {
     const bool isTall = scene.area.height() > 11 * line;
     const double gpus = (isTall && workers > 8 ? 1.9 : 1.2) * line;
     const QRectF room = scene.area.adjusted(0, 0, 0, -gpus - (isTall ? 10 : 4));
-    placeCardGrid(scene, {room.left(), scene.area.bottom() - gpus - 2, room.width(), gpus}, 0,
-        int(scene.cards.size()), 1);
+    placeCardGrid(scene, input.scenario,
+        {room.left(), scene.area.bottom() - gpus - 2, room.width(), gpus}, 0,
+        int(scene.cards.size()), rackSize(input.scenario));
 
     const bool isTransformer = supports(input.scenario, Capability::GpuCosts);
     const bool showsWeights = isTall && isTransformer && room.width() > 40 * scene.textSize

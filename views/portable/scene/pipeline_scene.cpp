@@ -8,7 +8,7 @@
 #include "views/portable/moment/presenter.h"
 #include "views/portable/moment/stage_words.h"
 #include "views/portable/scene/scenes.h"
-#include "views/portable/scene/step_bars_scene.h"
+#include "views/portable/scene/step_totals.h"
 #include "views/portable/scene/worker_places.h"
 
 #include <algorithm>
@@ -20,7 +20,7 @@ namespace {
 
 /// The schedule of a split model: a row per worker, under a moving cursor. With many workers, each
 /// stage has one row, that of its first worker. It follows one micro-batch through the stages, and
-/// has the baseline's step above it, on the same time axis.
+/// has both steps' totals above it, on the same time axis.
 class PipelineScene {
 public:
     PipelineScene(StageScene& scene, const SceneInput& input)
@@ -28,25 +28,25 @@ public:
         , m_input(input) {
         QRectF room = scene.area.adjusted(0, scene.lineHeight() + 2, 0, -2);
         if (m_baseline)
-            room = room.adjusted(
-                0, (showsTotals() ? 3.8 : 2.8) * scene.lineHeight(), 0, -scene.lineHeight());
+            room = scene.area.adjusted(0,
+                (stepTotalsLines + (isEnlarged() ? 0.6 : 0.1)) * scene.lineHeight(), 0,
+                -scene.lineHeight() - 2);
         room.setHeight(std::clamp(room.height(), 1.0, 6 * scene.textSize * rows()));
         room = m_perRow == 1 ? placeWorkerRows(scene, input.scenario, room) : placeStages(room);
-        const double stored = (scene.isNarrow() ? 2.6 : 3.6) * scene.textSize;
+        const double stored = (scene.isNarrow() && !m_baseline ? 2.6 : 3.6) * scene.textSize;
         m_stored = {room.right() - stored, room.top(), stored, room.height()};
         m_tile
             = {1.9 * scene.textSize, std::min(1.35 * scene.textSize, 0.8 * room.height() / rows())};
         if (scene.isNarrow() || m_tile.height() < minTextPixels + 2)
             m_tile = {m_tile.height(), m_tile.height()};
         m_axis = m_plot = room.adjusted(0, 0, -stored - m_tile.width() / 2 - 4, 0);
-        if (!m_baseline)
+        if (!m_baseline || isEnlarged())
             return;
-        m_axis = room;
-        const double width = room.width() * ownSeconds() / m_baseline->seconds;
-        const double unused = std::max(0.0, m_plot.width() - width);
+        const double unused = m_axis.width() - ownBarWidth();
         m_plot = m_plot.adjusted(0, 0, -unused, 0);
         m_stored = m_stored.translated(-unused, 0);
-        m_showsSaving = m_baseline->bytes > 0 && room.width() - width > 7.5 * scene.textSize;
+        m_showsSaving
+            = m_baseline->bytes > 0 && room.right() - m_plot.right() > 7.5 * scene.textSize;
     }
 
     void draw() const {
@@ -62,11 +62,9 @@ public:
             m_showsSaving ? drawSent(rank) : drawStored(rank);
         }
         if (m_baseline)
-            drawBaseline(*m_baseline);
-        if (showsTotals() && !m_input.slice.empty())
-            drawTotals();
-        if (m_showsSaving)
-            drawSaving(*m_baseline);
+            drawStepTotals(m_scene, m_input, *m_baseline, ownSeconds(), m_axis);
+        if (isEnlarged())
+            drawEnlargement();
         if (m_input.slice.empty())
             return;
         drawFollowedPath();
@@ -89,89 +87,20 @@ private:
     }
     int followed() const { return (m_grid.microbatches - 1) / 2; }
 
-    void drawBaseline(const BaselineStep& step) const {
-        const double line = m_scene.lineHeight();
-        const auto label = [&](double top, const QString& name, double seconds) {
-            m_scene.text({QPointF(m_axis.left(), top), QPointF(m_scene.area.right(), top + line)},
-                {QStringLiteral("%1: %2").arg(name, durationText(seconds)), durationText(seconds)},
-                {Ink::Text, -1, true});
-        };
-        label(m_scene.area.top(), SceneText::tr("%1 (baseline)").arg(step.name), step.seconds);
-        label(showsTotals() ? m_scene.area.top() + 2.45 * line : m_plot.top() - 0.8 * line,
-            SceneText::tr("This pipeline"), ownSeconds());
-        const QRectF bar(m_axis.left(), m_scene.area.top() + 1.05 * line,
-            m_plot.width() * step.seconds / ownSeconds(), 1.3 * line);
-        const auto part = [&bar](const StepPattern::Span& span) {
-            return columnsOf(bar, 1, span.from, span.until - span.from);
-        };
-        std::vector<StepPattern::Span> spans; // without the waits that are too short to see
-        for (const StepPattern::Span& span : step.spans)
-            if (!spans.empty() && (spans.back().state == span.state || part(span).width() < 2))
-                spans.back().until = span.until;
-            else
-                spans.push_back(span);
-        QStringList computing{SceneText::tr("computing")};
-        if (step.bytes > 0)
-            computing = QStringList{SceneText::tr("each computes all layers")} + computing;
-        for (const StepPattern::Span& span : spans) {
-            m_scene.box(part(span), inkOfState(span.state));
-            if (span.state == NodeState::Compute)
-                m_scene.text(part(span), computing, {Ink::OnComputing});
-        }
-        const auto send = std::ranges::find(spans, NodeState::Send, &StepPattern::Span::state);
-        if (std::ranges::count(spans, NodeState::Send, &StepPattern::Span::state) == 1
-            && step.bytes > 0)
-            m_scene.text(part(*send),
-                {SceneText::tr("idle, sending %1 of gradients").arg(bytesText(step.bytes)),
-                    SceneText::tr("sending %1").arg(bytesText(step.bytes)),
-                    SceneText::tr("sending")},
-                {Ink::OnSending, 0, true});
+    /// Beside a much longer step of the baseline, the passes would be too narrow to read.
+    bool isEnlarged() const {
+        return m_baseline && m_baseline->ownSeconds < 0.3 * m_baseline->seconds;
+    }
+    double ownBarWidth() const {
+        return m_axis.width() * std::min(1.0, ownSeconds() / m_baseline->seconds);
     }
 
-    /// Beside a data-parallel baseline, which hardly waits, the schedule's many waits look worse
-    /// than they are.
-    bool showsTotals() const {
-        return m_baseline && m_baseline->bytes > 0
-            && m_scene.area.height() > (8 + 2 * rows()) * m_scene.lineHeight();
-    }
-
-    /// The mean worker's computation, and then the rest of its step.
-    void drawTotals() const {
-        const double line = m_scene.lineHeight();
-        const QRectF bar(
-            m_plot.left(), m_scene.area.top() + 3.5 * line, m_plot.width(), 1.3 * line);
-        std::map<Ink, double> shares;
-        for (const std::vector<StateEvent>& states : m_input.slice.states)
-            forEachState(states, m_step, [&](NodeState state, Lifetime part) {
-                shares[inkOfState(state)]
-                    += (part.until - part.from).seconds() / ownSeconds() / m_grid.workers();
-            });
-        double from = 0;
-        for (const Ink ink : {Ink::Computing, Ink::Sending, Ink::Waiting}) {
-            const QRectF part = columnsOf(bar, 1, from, shares[ink]);
-            m_scene.box(part, ink);
-            if (ink == Ink::Computing)
-                m_scene.text(part,
-                    {SceneText::tr("each computes its layers"), SceneText::tr("computing")},
-                    {Ink::OnComputing});
-            else if (ink == Ink::Waiting)
-                m_scene.text(part, {SceneText::tr("idle")}, {Ink::OnWaiting});
-            from += shares[ink];
-        }
-    }
-
-    /// An arrow from the end of the baseline's step back to the end of the schedule.
-    void drawSaving(const BaselineStep& step) const {
-        const double line = m_scene.lineHeight(), left = m_plot.right(), arm = 0.25 * line;
-        const double right = m_plot.left() + m_plot.width() * step.seconds / ownSeconds();
-        const double top = m_scene.area.top() + 2.35 * line, y = top + 0.4 * line;
-        m_scene.line({left, top, left, m_plot.bottom()}, Ink::Text, 1.5);
-        for (const QLineF& stroke : {QLineF(right - 1, top, right - 1, y), {right - 1, y, left, y},
-                 {left, y, left + 2 * arm, y - arm}, {left, y, left + 2 * arm, y + arm}})
-            m_scene.line(stroke, Ink::Text, 2);
-        m_scene.text({left + 2 * arm, y + 2, right - left - 2 * arm, line},
-            {SceneText::tr("%1 saved").arg(durationText(step.seconds - ownSeconds()))},
-            {Ink::Text, 0, true});
+    /// From the ends of the pipeline's bar to those of its schedule.
+    void drawEnlargement() const {
+        const double top = m_scene.area.top() + (stepTotalsLines - 0.25) * m_scene.lineHeight();
+        for (const auto& [from, to] : {std::pair{0.0, 0.0}, {ownBarWidth(), m_plot.width()}})
+            m_scene.line({m_axis.left() + from, top, m_plot.left() + to, laneOf(0).top()},
+                Ink::Secondary, 1);
     }
 
     void drawSent(Rank rank) const {
@@ -181,7 +110,7 @@ private:
                 bytes += static_cast<double>(message.bytes.value);
         const QRectF lane = laneOf(rank);
         const QRectF room(
-            QPointF(lane.right() + 8, lane.top()), QPointF(m_axis.right(), lane.bottom()));
+            QPointF(lane.right() + 8, lane.top()), QPointF(m_scene.area.right(), lane.bottom()));
         const bool hasTwoLines = m_stageSize == 1 && room.height() >= 2 * m_scene.lineHeight();
         const QRectF lines = centredOn(room.center(), {room.width(), 2 * m_scene.lineHeight()});
         m_scene.text(hasTwoLines ? rowsOf(lines, 2, 0) : room,
@@ -246,7 +175,8 @@ private:
     QRectF placeStages(const QRectF& room) const {
         const QRectF cards = columnsOf(room, 5, 0);
         for (Rank first = 0; first < m_grid.workers(); first += m_perRow)
-            placeCardGrid(m_scene, rowIn(cards, first), first, m_perRow, m_grid.tensorRanks);
+            placeCardGrid(m_scene, m_input.scenario, rowIn(cards, first), first, m_perRow,
+                m_grid.tensorRanks);
         return room.adjusted(cards.width() + 8, 0, 0, 0);
     }
 

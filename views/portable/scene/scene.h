@@ -91,6 +91,7 @@ struct StageScene {
     std::vector<CardPlace> cards; ///< by rank
     std::map<Link, QLineF> lanes; ///< where a link is clicked, or shown as cut
     std::vector<KeyEntry> key; ///< after the three states
+    bool framesNodes = false; ///< of several GPUs
     QStringList captions; ///< alternatives, the longest first
 
     double lineHeight() const { return 1.3 * textSize; }

@@ -56,6 +56,14 @@ StageScene sceneOf(const SceneInput& input, const QRectF& area, double textSize)
     scene.shapes.reserve(3 * input.slice.messages.size());
     if (const SceneFunction draw = sceneFunctionOf(input.scenario, input.context))
         draw(scene, input);
+    if (scene.framesNodes) {
+        const QString nodes
+            = SceneText::tr("A frame is a node of %1 GPUs.").arg(rackSize(input.scenario));
+        QStringList captions;
+        for (const QString& caption : scene.captions)
+            captions << caption + u' ' + nodes;
+        scene.captions = captions + scene.captions;
+    }
     return scene;
 }
 

@@ -3,6 +3,7 @@
 
 #include "engine/answer/cause_text.h"
 #include "engine/scenario/architectures.h"
+#include "engine/scenario/cluster/stragglers.h"
 #include "engine/scenario/partition/parallel_grid.h"
 #include "engine/scenario/workload.h"
 #include "engine/words/node_names.h"
@@ -215,14 +216,17 @@ StepBarsScene stepBarsScene(
 }
 
 std::optional<BaselineStep> baselineStepOf(const StepBars& bars) {
-    constexpr double minScheduleShare = 0.35; // of the axis, so that the passes stay legible
     const auto& [other, own] = bars;
     if (!splitsModel(own.scenario.architecture.kind) || gridOf(own.scenario).stages == 1
-        || !supports(own.scenario, Capability::Training) || own.steps != 1 || other.steps != 1
-        || own.seconds < minScheduleShare * other.seconds || !own.pattern.hasEvents)
+        || !supports(own.scenario, Capability::Training) || own.steps != 1 || other.steps != 1)
         return std::nullopt;
-    return BaselineStep{other.name, other.seconds, own.seconds, other.pattern.spans,
-        splitsModel(other.scenario.architecture.kind) ? 0 : other.pattern.bytes};
+    const bool isSplit = splitsModel(other.scenario.architecture.kind);
+    // Equal replicas wait only for their exchange.
+    const double sending = other.pattern.sending
+        + (isSplit || !slowerWorkers(other.scenario).empty() ? 0 : other.pattern.waiting);
+    return BaselineStep{other.name, other.seconds, own.seconds,
+        other.pattern.computing * other.seconds, sending * other.seconds,
+        isSplit ? 0 : other.pattern.bytes};
 }
 
 std::optional<double> cursorOnBar(const StepBar& bar, const RoundSlice& slice, Time moment) {

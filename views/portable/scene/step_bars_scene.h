@@ -25,7 +25,7 @@ std::pair<double, double> stepBarsLines(bool omitsBars);
 
 StepBarsScene stepBarsScene(
     const StepBars&, const StepBarsMoment&, const QRectF& area, double textSize);
-/// Only for a pipeline whose step has the same samples as the baseline's, and a similar length.
+/// Only for a pipeline whose step has the same samples as the baseline's.
 std::optional<BaselineStep> baselineStepOf(const StepBars&);
 Ink inkOfState(NodeState);
 /// Where a moment of a recorded step lies on the bar. None if the bar has only means.

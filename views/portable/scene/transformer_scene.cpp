@@ -40,9 +40,10 @@ public:
     }
 
     void draw() const {
-        m_scene.outline(m_gpus, Ink::Link, 1);
-        placeCardGrid(m_scene, m_gpus.adjusted(4, 4, -4, -4), 0, m_grid.workers(),
+        placeCardGrid(m_scene, m_input.scenario, m_gpus.adjusted(4, 4, -4, -4), 0, m_grid.workers(),
             rackSize(m_input.scenario));
+        if (!m_scene.framesNodes)
+            m_scene.outline(m_gpus, Ink::Link, 1);
         drawProgress();
         drawBlock();
         drawCollectives();

@@ -27,22 +27,44 @@ CardPlace cardIn(const StageScene& scene, const QRectF& cell) {
         diameter / cardSize(CardStyle::Disc, 1).width()};
 }
 
-void placeCardGrid(StageScene& scene, const QRectF& room, Rank first, int count, int group) {
-    const auto cardAt = [&](int index, int columns) {
-        const int rows = (count + columns - 1) / columns, row = index / columns;
-        const QRectF cell = columnsOf(rowsOf(room, rows, row), columns, index % columns);
+void placeCardGrid(StageScene& scene, const Scenario& scenario, const QRectF& room, Rank first,
+    int count, int group) {
+    const int gpus = scenario.cluster.gpusPerNode.value_or(1);
+    const int perNode = gpus > 1 && count > gpus && count % gpus == 0 ? gpus : count,
+              nodes = count / perNode;
+    const auto cellOf = [](const QRectF& area, int cells, int columns, int index) {
+        const int rows = (cells + columns - 1) / columns, row = index / columns;
+        return columnsOf(rowsOf(area, rows, row), columns, index % columns);
+    };
+    struct Grid {
+        int nodeColumns = 1, columns = 1;
+    };
+    const auto nodeBox = [&](int node, Grid grid, double margin) {
+        const QRectF cell = cellOf(room, nodes, grid.nodeColumns, node);
+        const double gap = nodes > 1 ? margin * std::min({cell.width(), cell.height(), 30.0}) : 0;
+        return cell.adjusted(gap, gap, -gap, -gap);
+    };
+    const auto cardAt = [&](int index, Grid grid) {
+        const QRectF cell
+            = cellOf(nodeBox(index / perNode, grid, 0.1), perNode, grid.columns, index % perNode);
         return cardIn(scene,
             centredOn(
                 cell.center(), {std::min(0.94 * cell.width(), cardWidth(scene)), cell.height()}));
     };
-    const auto merit = [&](int columns) {
-        const CardPlace card = cardAt(0, columns);
+    const auto merit = [&](Grid grid) {
+        const CardPlace card = cardAt(0, grid);
         return std::pair(card.style != CardStyle::Disc, card.rect.height());
     };
-    int best = 1;
-    for (int columns = 2; columns <= count; ++columns)
-        if ((columns % group == 0 || group % columns == 0) && merit(columns) > merit(best))
-            best = columns;
+    group = std::gcd(group, perNode);
+    Grid best;
+    for (int nodeColumns = 1; nodeColumns <= nodes; ++nodeColumns)
+        for (int columns = 1; columns <= perNode; ++columns)
+            if ((columns % group == 0 || group % columns == 0)
+                && merit({nodeColumns, columns}) > merit(best))
+                best = {nodeColumns, columns};
+    scene.framesNodes = nodes > 1;
+    for (int node = 0; scene.framesNodes && node < nodes; ++node)
+        scene.outline(nodeBox(node, best, 0.05), Ink::Secondary, 1);
     for (Rank rank = first; rank < first + count; ++rank)
         scene.cards[std::size_t(rank)] = cardAt(rank - first, best);
 }

@@ -9,8 +9,10 @@ namespace ringside {
 double cardWidth(const StageScene&);
 /// A card as wide as `cell`, or a dot where a name does not fit.
 CardPlace cardIn(const StageScene&, const QRectF& cell);
-/// Fills `room` with the cards of consecutive ranks, in rows that keep `group` ranks together.
-void placeCardGrid(StageScene&, const QRectF& room, Rank first, int count, int group);
+/// Fills `room` with the cards of consecutive ranks, in rows that keep `group` ranks together. The
+/// GPUs of a node share a frame.
+void placeCardGrid(
+    StageScene&, const Scenario&, const QRectF& room, Rank first, int count, int group);
 /// One worker per row of `room`, with its card at the left and, where there are several, its rack.
 /// Returns the room to the right of the cards.
 QRectF placeWorkerRows(StageScene&, const Scenario&, const QRectF& room);

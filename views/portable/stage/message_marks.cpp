@@ -52,6 +52,8 @@ void placeInStar(PlacedMark& mark, TrunkQueues& queues, const StageLayout& layou
         = std::min(1.0, (inbound ? message.position : 1 - message.position) / message.unqueued);
     const double fromServer
         = reach + std::max((1 - fromWorker) * (all - reach - mark.radius), double(ahead) * pitch);
+    mark.isBehindAnother = own.begin() != queue.begin()
+        && fromServer < reach + (double(ahead) + (inbound ? 0.5 : 0.01)) * pitch;
     if (fromServer <= trunk.length())
         moveAlong(mark, {trunk.p2(), trunk.p1()}, fromServer);
     else
@@ -177,7 +179,8 @@ SceneShape markShape(const PlacedMark& mark, const StageLayout& layout, MarkDeta
         shape.text = shape.size > 0 ? labelled.label : QString();
         shape.style = {Ink::OnSending, 0, true};
     }
-    if (!mark.isFaded && !isControl && detail != MarkDetail::DashesWithoutTips)
+    if (!mark.isFaded && !mark.isBehindAnother && !isControl
+        && detail != MarkDetail::DashesWithoutTips)
         shape.heading = mark.direction;
     return shape;
 }

@@ -12,6 +12,7 @@ struct PlacedMark {
     QPointF direction; ///< unit vector of travel
     double radius = 0; ///< half its height
     double width = 1; ///< relative to its height
+    bool isBehindAnother = false; ///< in a queue, where its tip would cover that one
     bool isFaded = false; ///< see StageLayout::followed
     double reach = 0; ///< of a dash: how much further than its radius it extends to either end
 

@@ -12,9 +12,9 @@ namespace ringside {
 
 namespace {
 
-/// Whether a shape that moves straight passes within a pixel of `place`.
+/// Whether a shape that moves straight passes within two pixels of `place`.
 bool passes(const SceneShape& shape, Time t, const QRectF& place) {
-    return QLineF(shape.rectAt(t).center(), place.center()).length() < 1;
+    return QLineF(shape.rectAt(t).center(), place.center()).length() < 2;
 }
 
 class MessagePaths {
@@ -25,7 +25,7 @@ public:
         , m_legs(slice.messages.size()) { }
 
     /// Halves the period until the frame's messages move straight in each part.
-    void follow(StageFrame& frame, Lifetime period, MarkDetail detail, int halvings = 6) {
+    void follow(StageFrame& frame, Lifetime period, MarkDetail detail, int halvings = 5) {
         std::vector<SceneShape> legs = tweened(
             shapesAt(frame, period.from, detail), shapesAt(frame, period.until - Time{1}, detail));
         for (SceneShape& leg : legs)

@@ -109,15 +109,16 @@ KeyEntries withStates(KeyEntries own, const QStringList& absent) {
     return key;
 }
 
-/// Those that the nodes have at some moment of the step.
+/// Those that the nodes have in the step, for long enough to be seen.
 std::set<Activity> activitiesIn(const RoundSlice& slice, const SliceIndex& index) {
     std::set<Activity> activities;
     for (Rank rank = 0; const std::vector<StateEvent>& states : slice.states) {
         forEachState(
             states, {slice.round.begin, slice.round.end}, [&](NodeState state, Lifetime part) {
-                activities.insert(NodeFrame{
-                    .state = state, .steadyState = index.steady.replacementAt(rank, part.from)}
-                        .activity());
+                if ((part.until - part.from).ps > (slice.round.end - slice.round.begin).ps / 10'000)
+                    activities.insert(NodeFrame{
+                        .state = state, .steadyState = index.steady.replacementAt(rank, part.from)}
+                            .activity());
             });
         ++rank;
     }

@@ -1,0 +1,91 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "views/portable/scene/step_totals.h"
+
+#include "engine/words/number_text.h"
+#include "views/portable/scene/step_bars_scene.h"
+
+#include <algorithm>
+#include <map>
+
+namespace ringside {
+
+namespace {
+
+struct TotalsPart {
+    Ink ink;
+    double seconds;
+    QStringList texts;
+};
+
+TotalsPart idlePart(double seconds) {
+    const QString time = durationText(seconds);
+    return {Ink::Waiting, seconds, {SceneText::tr("idle for %1").arg(time), time}};
+}
+
+/// The mean worker's seconds in the step.
+std::map<Ink, double> secondsByInk(const RoundSlice& slice) {
+    std::map<Ink, double> seconds;
+    for (const std::vector<StateEvent>& states : slice.states)
+        forEachState(
+            states, {slice.round.begin, slice.round.end}, [&](NodeState state, Lifetime part) {
+                seconds[inkOfState(state)]
+                    += (part.until - part.from).seconds() / double(slice.states.size());
+            });
+    return seconds;
+}
+
+std::vector<TotalsPart> baselineParts(const BaselineStep& step) {
+    const QString time = durationText(step.sending);
+    QStringList computing{SceneText::tr("computing")},
+        sending{SceneText::tr("sending for %1").arg(time), time};
+    if (step.bytes > 0) {
+        computing = QStringList{SceneText::tr("each computes all layers")} + computing;
+        sending = QStringList{SceneText::tr("idle for %1, sending %2 of gradients")
+                          .arg(time, bytesText(step.bytes))}
+            + sending;
+    }
+    return {{Ink::Computing, step.computing, computing}, {Ink::Sending, step.sending, sending},
+        idlePart(step.seconds - step.computing - step.sending)};
+}
+
+} // namespace
+
+void drawStepTotals(StageScene& scene, const SceneInput& input, const BaselineStep& baseline,
+    double ownSeconds, const QRectF& axis) {
+    const double line = scene.lineHeight(), longest = std::max(baseline.seconds, ownSeconds);
+    const auto drawRow = [&](int number, const QStringList& names, double seconds,
+                             const QStringList& totals, const std::vector<TotalsPart>& parts) {
+        const QRectF row(
+            axis.left(), scene.area.top() + 1.35 * line * number, axis.width(), 1.2 * line);
+        scene.text({scene.area.left(), row.top(), row.left() - scene.area.left() - 4, row.height()},
+            names, {Ink::Text, -1, true});
+        for (double from = 0; const auto& [ink, length, texts] : parts) {
+            const QRectF part = columnsOf(row, longest, from, length);
+            if (part.width() >= 0.5)
+                scene.box(part, ink);
+            scene.text(part.adjusted(2, 0, -2, 0), texts,
+                {ink == Ink::Computing        ? Ink::OnComputing
+                        : ink == Ink::Sending ? Ink::OnSending
+                                              : Ink::OnWaiting,
+                    0, ink != Ink::Computing});
+            from += length;
+        }
+        scene.text({QPointF(columnsOf(row, longest, 0, seconds).right() + 6, row.top()),
+                       QPointF(scene.area.right(), row.bottom())},
+            totals, {Ink::Text, -1, true});
+    };
+    drawRow(0, {baseline.name, baseline.name.section(u',', 0, 0), SceneText::tr("Baseline")},
+        baseline.seconds, {durationText(baseline.seconds)}, baselineParts(baseline));
+    std::map<Ink, double> own = secondsByInk(input.slice);
+    QStringList totals{durationText(ownSeconds)};
+    if (ownSeconds < baseline.seconds)
+        totals = QStringList{SceneText::tr("%1, which saves %2")
+                         .arg(totals.first(), durationText(baseline.seconds - ownSeconds))}
+            + totals;
+    drawRow(1, {SceneText::tr("Pipeline")}, ownSeconds, totals,
+        {{Ink::Computing, own[Ink::Computing],
+             {SceneText::tr("each computes its layers"), SceneText::tr("computing")}},
+            {Ink::Sending, own[Ink::Sending], {}}, idlePart(own[Ink::Waiting])});
+}
+
+} // namespace ringside
