@@ -24622,7 +24622,7 @@ bei %2</translation>
     </message>
     <message>
         <source>Press Run to start</source>
-        <translation>Zum Beginnen auf „Start“ klicken</translation>
+        <translation>Zum Beginnen Start drücken</translation>
     </message>
 </context>
 <context>
@@ -25628,7 +25628,7 @@ bei %2</translation>
     </message>
     <message>
         <source>%1: %2 → this setup</source>
-        <translation>%1: %2 → dieser Aufbau</translation>
+        <translation>%1: %2 → dieses Setup</translation>
     </message>
     <message>
         <source>Waited (simulated)</source>

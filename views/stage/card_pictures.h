@@ -6,6 +6,8 @@
 
 #include <QPixmap>
 
+#include <array>
+#include <map>
 #include <vector>
 
 namespace ringside {
@@ -15,7 +17,7 @@ namespace ringside {
 class CardPictures {
 public:
     void paint(QPainter&, const ScenePainter&, const StageLayout&, CardLook, double progress);
-    void clear() { m_pictures.clear(); }
+    void clear() { *this = {}; }
 
 private:
     struct Picture {
@@ -24,6 +26,9 @@ private:
         QPixmap pixmap;
     };
     std::vector<Picture> m_pictures; ///< by rank
+    /// Dots have no name, so all that look alike share a picture. The numbers are a dot's size and
+    /// its place within a pixel.
+    std::map<std::pair<CardLook, std::array<long, 3>>, QPixmap> m_dots;
 };
 
 } // namespace ringside

@@ -231,17 +231,19 @@ void StagePainter::paintHeader(
         return paintIdleHeader(painter, row, frame, caption);
     const QString title
         = caption.isReplay ? replayTitleOf(frame, caption.isSimulated) : titleOf(frame);
-    if (const QFont small = sized(11, true);
-        QFontMetricsF(small).horizontalAdvance(title) > row.width()) {
-        painter.setPen(theme().text);
-        painter.setFont(small);
-        return painter.drawText(row.adjusted(0, 3, 0, 3),
-            Qt::AlignVCenter | Qt::TextWordWrap | Qt::TextDontClip, title);
-    }
     StageScene header;
-    header.write(row, {title}, legibleSize(15 * k), {Ink::Text, -1, true});
-    header.write(row, {caption.badge}, legibleSize(11.5 * k),
-        {.align = 1, .flow = TextStyle::Flow::Continues});
+    if (const double small = legibleSize(11 * k);
+        QFontMetricsF(sized(11, true)).horizontalAdvance(title) > row.width()) {
+        const qsizetype split = title.indexOf(u' ', title.size() * 9 / 20);
+        const QRectF lines = centredOn(row.center() + QPointF(0, 1), {row.width(), 2.1 * small});
+        header.write(rowsOf(lines, 2, 0), {title.left(split)}, small, {Ink::Text, -1, true});
+        header.write(rowsOf(lines, 2, 1), {split < 0 ? QString() : title.mid(split + 1)}, small,
+            {Ink::Text, -1, true});
+    } else {
+        header.write(row, {title}, legibleSize(15 * k), {Ink::Text, -1, true});
+        header.write(row, {caption.badge}, legibleSize(11.5 * k),
+            {.align = 1, .flow = TextStyle::Flow::Continues});
+    }
     m_shapes.paint(painter, header);
 }
 

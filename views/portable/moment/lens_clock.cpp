@@ -204,6 +204,19 @@ double pace(const RoundSlice& slice, std::vector<Stretch>& stretches, const Lens
     return speed > 0 ? speed : computeSpeed;
 }
 
+/// Seconds on screen for a step of a pipeline, before short messages slow it down. Its passes are
+/// the subject, so all play at one speed. 0 for other steps.
+double scheduleSeconds(const RoundSlice& slice) {
+    if (!std::ranges::contains(slice.messages, MessageKind::Forward, &MessageEvent::kind))
+        return 0;
+    std::ptrdiff_t passes = 0;
+    for (const std::vector<MemoryEvent>& rows : slice.memory)
+        passes = std::max(passes, std::ranges::count_if(rows, [](const MemoryEvent& row) {
+            return row.microbatch >= 0 && row.work != UnitWork::Keep;
+        }));
+    return passes == 0 ? 0 : std::clamp(0.9 * static_cast<double>(passes), 8.0, 30.0);
+}
+
 /// Applies the user's speed and limits.
 double adjustedSeconds(const Stretch& stretch, const LensSettings& settings) {
     const double seconds = stretch.seconds / settings.factor;
@@ -214,15 +227,6 @@ double adjustedSeconds(const Stretch& stretch, const LensSettings& settings) {
 }
 
 } // namespace
-
-double scheduleSeconds(const RoundSlice& slice) {
-    std::ptrdiff_t passes = 0;
-    for (const std::vector<MemoryEvent>& rows : slice.memory)
-        passes = std::max(passes, std::ranges::count_if(rows, [](const MemoryEvent& row) {
-            return row.microbatch >= 0 && row.work != UnitWork::Keep;
-        }));
-    return passes == 0 ? 0 : std::clamp(0.9 * static_cast<double>(passes), 8.0, 30.0);
-}
 
 std::vector<Time> updateTimes(const RoundSlice& slice) {
     std::map<Rank, Time> lastPush;

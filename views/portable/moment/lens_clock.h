@@ -30,7 +30,7 @@ struct Fold {
 ///    within [slowest, fastest].
 ///  * Stretches in which every worker computes are shortened to a sixth of the communication.
 ///  * Waiting for another node has the same share of the screen time as of the round.
-///  * The passes of a split model are never shortened: see scheduleSeconds().
+///  * The passes of a pipeline all play at one speed.
 ///  * At an update and at the end of the round the clock holds.
 /// at() never decreases; at(screenAt(t)) == t for every t of the round.
 class LensClock {
@@ -66,10 +66,6 @@ private:
     std::vector<Piece> m_pieces;
     std::vector<Fold> m_folds;
 };
-
-/// Seconds on screen for a step of a split model, before short messages slow it down. Its passes
-/// are the subject, so all play at one speed. 0 for other steps.
-double scheduleSeconds(const RoundSlice&);
 
 /// When updates were complete in the round: the end of each server's update, or the arrival of its
 /// last push where an update takes no time. Sorted, each once.

@@ -32,7 +32,9 @@ NodeTraffic trafficOf(
     const NodeFrame& node, const RoundSlice& slice, const SliceIndex& index, Time t) {
     NodeTraffic traffic;
     for (const std::size_t i : index.outgoing[static_cast<std::size_t>(node.rank)])
-        if (slice.messages[i].start <= t && t < slice.messages[i].delivered)
+        if (slice.messages[i].start > t)
+            break;
+        else if (t < slice.messages[i].delivered)
             traffic.leaving.push_back(i);
     for (const std::size_t i : index.incoming[static_cast<std::size_t>(node.rank)]) {
         const MessageEvent& message = slice.messages[i];

@@ -124,12 +124,12 @@ void blameComputingWorkers(StageFrame& frame, const RoundSlice& slice, const Sli
 
 void fillMessages(StageFrame& frame, const RoundSlice& slice, const SliceIndex& index, Time t) {
     std::set<std::pair<Link, int>> busy;
-    for (std::size_t i = 0; i < slice.messages.size(); ++i) {
+    for (std::size_t i = 0; i < slice.messages.size() && slice.messages[i].start <= t; ++i) {
         const MessageEvent& message = slice.messages[i];
         const Link link{message.from, message.to};
         const int tree = treeOf(message);
 
-        if (t < message.start || t >= message.delivered)
+        if (t >= message.delivered)
             continue;
         if (!info(message.kind).control)
             busy.insert({link, tree});

@@ -2,10 +2,8 @@
 #include "views/portable/scene/step_totals.h"
 
 #include "engine/words/number_text.h"
-#include "views/portable/scene/step_bars_scene.h"
 
 #include <algorithm>
-#include <map>
 
 namespace ringside {
 
@@ -22,14 +20,14 @@ TotalsPart idlePart(double seconds) {
     return {Ink::Waiting, seconds, {SceneText::tr("idle for %1").arg(time), time}};
 }
 
-/// The mean worker's seconds in the step.
-std::map<Ink, double> secondsByInk(const RoundSlice& slice) {
-    std::map<Ink, double> seconds;
+/// By the mean worker.
+double secondsComputing(const RoundSlice& slice) {
+    double seconds = 0;
     for (const std::vector<StateEvent>& states : slice.states)
         forEachState(
             states, {slice.round.begin, slice.round.end}, [&](NodeState state, Lifetime part) {
-                seconds[inkOfState(state)]
-                    += (part.until - part.from).seconds() / double(slice.states.size());
+                if (state == NodeState::Compute || state == NodeState::Update)
+                    seconds += (part.until - part.from).seconds() / double(slice.states.size());
             });
     return seconds;
 }
@@ -37,7 +35,8 @@ std::map<Ink, double> secondsByInk(const RoundSlice& slice) {
 std::vector<TotalsPart> baselineParts(const BaselineStep& step) {
     const QString time = durationText(step.sending);
     QStringList computing{SceneText::tr("computing")},
-        sending{SceneText::tr("sending for %1").arg(time), time};
+        sending{
+            SceneText::tr("sending for %1").arg(time), SceneText::tr("sends %1").arg(time), time};
     if (step.bytes > 0) {
         computing = QStringList{SceneText::tr("each computes all layers")} + computing;
         sending = QStringList{SceneText::tr("idle for %1, sending %2 of gradients")
@@ -76,16 +75,16 @@ void drawStepTotals(StageScene& scene, const SceneInput& input, const BaselineSt
     };
     drawRow(0, {baseline.name, baseline.name.section(u',', 0, 0), SceneText::tr("Baseline")},
         baseline.seconds, {durationText(baseline.seconds)}, baselineParts(baseline));
-    std::map<Ink, double> own = secondsByInk(input.slice);
+    const double computing = secondsComputing(input.slice);
     QStringList totals{durationText(ownSeconds)};
     if (ownSeconds < baseline.seconds)
         totals = QStringList{SceneText::tr("%1, which saves %2")
                          .arg(totals.first(), durationText(baseline.seconds - ownSeconds))}
             + totals;
     drawRow(1, {SceneText::tr("Pipeline")}, ownSeconds, totals,
-        {{Ink::Computing, own[Ink::Computing],
+        {{Ink::Computing, computing,
              {SceneText::tr("each computes its layers"), SceneText::tr("computing")}},
-            {Ink::Sending, own[Ink::Sending], {}}, idlePart(own[Ink::Waiting])});
+            idlePart(input.slice.empty() ? 0 : ownSeconds - computing)});
 }
 
 } // namespace ringside

@@ -25,7 +25,7 @@ public:
         , m_legs(slice.messages.size()) { }
 
     /// Halves the period until the frame's messages move straight in each part.
-    void follow(StageFrame& frame, Lifetime period, MarkDetail detail, int halvings = 5) {
+    void follow(StageFrame& frame, Lifetime period, MarkDetail detail, int halvings = 7) {
         std::vector<SceneShape> legs = tweened(
             shapesAt(frame, period.from, detail), shapesAt(frame, period.until - Time{1}, detail));
         for (SceneShape& leg : legs)
