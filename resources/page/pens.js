@@ -53,12 +53,12 @@ class CanvasPen {
     pen.lineCap = dash ? 'butt' : 'round';
     pen.stroke(new Path2D(path));
   }
-  text(text, x, y, size, colour, bold = false, align = 'start', condensedWidth = undefined) {
+  text(text, x, y, size, colour, bold = false, align = 'start', condensedWidth = 0) {
     const pen = this.context;
     pen.globalAlpha = 1;
     pen.font = `${bold ? 600 : 400} ${size}px ${font}`;
     pen.fillStyle = colour; pen.textAlign = align;
-    pen.fillText(text, x, y + size * 0.355, condensedWidth);
+    pen.fillText(text, x, y + size * 0.355, condensedWidth || undefined);
   }
   /** @type {Map<string, HTMLCanvasElement>} by colour and pixels */
   static #images = new Map();
@@ -92,7 +92,7 @@ class SvgPen {
     return this.add('path', { d: path, fill: 'none', stroke: colour, 'stroke-width': width, 'stroke-dasharray': dash,
       'stroke-linecap': dash ? 'butt' : 'round', 'stroke-linejoin': 'round' });
   }
-  text(text, x, y, size, colour, bold = false, align = 'start', condensedWidth = undefined) {
+  text(text, x, y, size, colour, bold = false, align = 'start', condensedWidth = 0) {
     const anchor = { start: 'start', center: 'middle', end: 'end' }[align];
     this.add('text', { x, y: y + size * 0.355, fill: colour, 'font-size': size, 'font-weight': bold ? 600 : 400,
       'text-anchor': anchor, ...condensedWidth && { textLength: condensedWidth, lengthAdjust: 'spacingAndGlyphs' } }).textContent = text;

@@ -194,5 +194,5 @@ function paintText(pen, shape, free) {
   if (align > 0) free[1] -= used; else free[0] += used;
   if (padding) pen.fill(inset(plate, 0, padding), ink(shape.ink));
   if (padding && shape.ink === 'panel') pen.fill(inset(plate, 0, padding) + inset(plate, 1, padding), ink('link'));
-  pen.text(fit.text, plate[0] + padding, y + h / 2, fit.size, ink(textInk), bold, 'start', fit.natural > fit.width + 0.01 ? fit.width : undefined);
+  pen.text(fit.text, plate[0] + padding, y + h / 2, fit.size, ink(textInk), bold, 'start', fit.natural > fit.width + 0.01 ? fit.width : 0);
 }

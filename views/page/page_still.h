@@ -5,8 +5,8 @@
 
 namespace ringside {
 
-/// A card with the second round, which moves without scripts, in a loop: for previews that run none
-/// (files on a phone, attachments), and it says so.
+/// A card that repeats some moments of the second step without scripts, for previews that run none,
+/// such as of files on a phone.
 std::string pageStill(const PageRun&);
 
 } // namespace ringside

@@ -58,7 +58,7 @@ StageFrame stoppedFrame(const PageRun& run) {
     frame.sentence = frame.waits.empty()
         ? StageText::tr("the code has failed")
         : StageText::tr("deadlock: each arrow means \"waits for\"");
-    if (frame.waits.empty() && run.store.end()->topic == Topic::CodeDeadlock)
+    if (frame.waits.empty() && run.store.end().value_or(EndRow()).topic == Topic::CodeDeadlock)
         frame.sentence = StageText::tr("deadlock: these waits never end");
     return frame;
 }
@@ -114,8 +114,9 @@ std::vector<StageScene> PageAnimation::drawn(const auto& draw) const {
 }
 
 StageFrame PageAnimation::frameOf(const RoundSlice& slice, const SliceIndex& index, Time t) const {
-    const bool hasStopped = m_run.unfinished && m_run.unfinished->round.step == slice.round.step
-        && t >= m_run.store.end()->cluster;
+    const std::optional<EndRow>& end = m_run.store.end();
+    const bool hasStopped = end && t >= end->cluster && m_run.unfinished
+        && m_run.unfinished->round.step == slice.round.step;
     return hasStopped ? stoppedFrame(m_run)
                       : m_run.annotator.annotated(cardsAt(slice, index, t), slice);
 }

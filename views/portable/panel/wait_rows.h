@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/base/time.h"
 #include "engine/prediction/epoch_estimate.h"
 
 #include <QCoreApplication>
