@@ -87,7 +87,7 @@ class SvgPen {
     if (parent) parent.appendChild(element);
     return element;
   }
-  fill(path, colour, alpha = 1) { return this.add('path', { d: path, fill: colour, 'fill-opacity': alpha, 'fill-rule': 'evenodd' }); }
+  fill(path, colour, alpha = 1, rule = 'evenodd') { return this.add('path', { d: path, fill: colour, 'fill-opacity': alpha, 'fill-rule': rule }); }
   stroke(path, colour, width = 1, dash = '') {
     return this.add('path', { d: path, fill: 'none', stroke: colour, 'stroke-width': width, 'stroke-dasharray': dash,
       'stroke-linecap': dash ? 'butt' : 'round', 'stroke-linejoin': 'round' });

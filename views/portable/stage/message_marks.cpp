@@ -101,7 +101,7 @@ void separate(std::vector<PlacedMark>& marks) {
         for (auto a = marks.begin(); a != marks.end(); ++a)
             for (auto b = std::next(a); b != marks.end(); ++b) {
                 QPointF apart = b->centre - a->centre;
-                if (apart.manhattanLength() < 0.01)
+                if (std::abs(apart.x()) + std::abs(apart.y()) < 0.01)
                     apart = {0.01, 0};
                 const double clearance = std::max(std::abs(apart.x()) / (a->radius + b->radius + 2),
                     std::abs(apart.y()) / (a->radius + b->radius + 2));
