@@ -15605,6 +15605,10 @@
         <source>Pipeline</source>
         <translation>Pipeline</translation>
     </message>
+    <message>
+        <source>This step: %1</source>
+        <translation>Dieser Schritt: %1</translation>
+    </message>
 </context>
 <context>
     <name>StageText</name>
@@ -21484,6 +21488,14 @@ Quadrat: verworfen. Unterstrichen: Ergebnis verworfen. Getönte Spalte: volle Ru
     <message>
         <source>What if %1 were not slow?</source>
         <translation>Was, wenn %1 nicht langsam wäre?</translation>
+    </message>
+    <message>
+        <source>No run yet</source>
+        <translation>Noch kein Lauf</translation>
+    </message>
+    <message>
+        <source>Press Run to record events.</source>
+        <translation>Start drücken, um Ereignisse aufzuzeichnen.</translation>
     </message>
 </context>
 <context>

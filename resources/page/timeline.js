@@ -93,9 +93,10 @@ function visibleStates(round, node, view) {
 function paintLanes(pen, run, view, top) {
   const lane = laneHeight(), high = top - (stack ? 18 : laneTop(run)), bottom = top + run.names.length * lane, every = Math.ceil(12.5 / lane);
   const shown = visibleRounds(run, view);
+  const stragglers = [...run.names.keys()].filter(node => isStraggler(shown, node));
   run.names.forEach((name, node) => {
-    const slow = isStraggler(shown, node);
-    if (slow || node % every === 0 || node === run.pointed) paintRowName(pen, name, top + (node + 0.5) * lane, slow);
+    const slow = stragglers.includes(node), isCovered = stragglers.some(other => Math.abs(other - node) * lane < 12.5);
+    if (slow || (node % every === 0 && !isCovered) || node === run.pointed) paintRowName(pen, name, top + (node + 0.5) * lane, slow);
   });
   if (run.pointed >= 0) pen.stroke(box(laneLeft - 2, top + run.pointed * lane - 1, view.width - laneLeft + 1, lane + 2, 3), colour.text, 2);
   for (let i = run.indexAt(view.begin); i < run.rounds.length && run.rounds[i].begin < view.end; ++i) {

@@ -35,7 +35,7 @@ def set_in_file(run: Path, path: str, value: str) -> None:
 
 
 def page_data(page: str) -> str:
-    packed = max(re.findall(r"[A-Za-z0-9+/=]{200,}", page), key=len)
+    packed = re.findall(r'id="ringside-rounds">([^<]*)', page)[0]
     return zlib.decompress(base64.b64decode(packed)).decode()
 
 

@@ -86,7 +86,7 @@ for (const screen of [laptop, phone]) test(`the class tutorial answers its five 
   await pick('#control-architecture', 'Eager');
   await answered('784 ms per epoch: 2.8× as fast as Ring (2.21 s)', 'are skipped');
   await tab.waitForText('#said', '784 ms');
-  assert.match(await label('#panel .drawing'), /W0: 0\.8 s \(Ring, simulated: 30\.4 s\).*W3 \(straggler\).*\d+ fresh, \d stale, \d skipped/s);
+  assert.match(await label('#panel .drawing'), /W0: 0\.8 s \(Ring, simulated: 30\.4 s\).*W3 \(straggler\)[^;]*; step \d+: (fresh|staleness \d|skipped)/s);
   assert.match(await label('#epochs'), /Ring: 2\.21 s each\. Eager solo: 784 ms each\./);
   await press('#tried-tab');
   assert.equal((await triedRows()).length, 6);

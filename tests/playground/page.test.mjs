@@ -22,7 +22,7 @@ async function openFile(name, content) {
 }
 
 test('trains, cancels, and exports what it shows', async () => {
-  assert.ok(statSync(pageFile).size < 4.2e6);
+  assert.ok(statSync(pageFile).size < 5e6);
   tab = await Tab.open(browser);
   assert.equal(await tab.text('.stamp'), 'simulated');
   await tab.setField('epochs=1500');

@@ -176,12 +176,15 @@ void InspectorView::refresh() {
     const RoundSlice& shown = player.mode() == LensMode::Live ? none : player.slice();
     const RoundSlice slice = waits ? sliceOfWait(m_selection->current().wait) : shown;
     const QStringList columns = m_page.shownColumns;
-    m_page = inspect(m_selection->current(), m_navigator->store(), slice);
+    const bool isPreview = m_navigator->isPreview(); // its totals are not those of a run
+    m_page = inspect(isPreview ? Selected() : m_selection->current(), m_navigator->store(), slice);
     const bool nothing = m_page.title.isEmpty();
-    m_title->setText(nothing ? tr("Nothing is selected") : m_page.title);
-    m_summary->setText(nothing
-            ? tr("Click a node, link, message, wait or step to see its recorded events.")
-            : m_page.summary);
+    m_title->setText(isPreview ? tr("No run yet")
+            : nothing          ? tr("Nothing is selected")
+                               : m_page.title);
+    m_summary->setText(isPreview ? tr("Press Run to record events.")
+            : nothing ? tr("Click a node, link, message, wait or step to see its recorded events.")
+                      : m_page.summary);
     m_summary->setVisible(!m_summary->text().isEmpty());
     refreshWhatIf();
     m_table->setVisible(!nothing);

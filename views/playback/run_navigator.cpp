@@ -403,6 +403,8 @@ void RunNavigator::followLatest() {
     m_wanted.reset();
     m_player->setMode(LensMode::Follow);
     m_player->setPlaying(true);
+    if (m_preview)
+        return showPreviewStart();
     if (m_stall && isLive()) {
         showStall(true);
         return emit grown();
@@ -527,7 +529,8 @@ void RunNavigator::stepByRounds(std::int64_t count, std::size_t from) {
 /// The next round; at the end of a run that still grows the lens follows it again.
 void RunNavigator::playOn() {
     const auto round = shownRound();
-    if (round && *round + 1 < rounds())
+    // In the last steps of a preview, workers stop although the setup's run would go on.
+    if (round && *round + 1 < rounds() - (m_preview ? rounds() / 8 : 0))
         return goTo(Target{.round = *round + 1, .place = Target::Place::Share, .play = true});
     if (m_preview)
         showPreviewStart();

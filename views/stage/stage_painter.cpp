@@ -108,7 +108,13 @@ void StagePainter::paintKey(QPainter& painter, const StageFrame& frame, bool wit
     free.setHeight(keyRowHeight * k);
     const QRectF first = free;
     std::vector<KeyEntry> entries = m_key;
-    entries.append_range(transientKey(frame));
+    const auto isCommonState = [](const KeyEntry& entry) { // they are the first to be left out
+        return entry.text == activityWord(Activity::Computing)
+            || entry.text == activityWord(Activity::Sending);
+    };
+    entries.insert_range(
+        std::ranges::find_if_not(entries.rbegin(), entries.rend(), isCommonState).base(),
+        transientKey(frame));
     StageScene key;
     for (int row = 0; const auto& [symbol, text] : entries) {
         if (m_omittedKey.contains(text))

@@ -248,6 +248,7 @@ private slots:
             QStringList list;
             for (const KeyEntry& entry : stageKey(stragglerScenario(kind), CardStyle::Full))
                 list << entry.text;
+            list = list.mid(0, 5); // further states appear only where there is space
             return list.mid(list.indexOf("waiting") + 1).join(", ");
         };
         QCOMPARE(texts(ArchitectureKind::Ring), "one gradient, complete sum");

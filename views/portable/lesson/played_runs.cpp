@@ -53,7 +53,7 @@ int PlayedRuns::add(const Scenario& scenario, const std::string& record, ShownRo
 std::vector<std::size_t> PlayedRuns::addTo(PageContent& page) const {
     const auto likeness = [this](std::size_t number) {
         const auto& [hue, data] = m_runs[number];
-        return std::pair(hue, std::string_view(data).substr(data.find("\"looks\"")));
+        return std::pair(hue, std::string_view(data).substr(data.find("\"scenes\"")));
     };
     std::vector<std::size_t> order(m_runs.size()), places(m_runs.size());
     std::iota(order.begin(), order.end(), 0);

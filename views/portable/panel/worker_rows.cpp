@@ -44,7 +44,10 @@ int WorkerRows::rowCount() const {
     const double available = m_area.height() / m_em - 2 * workerTextLine;
     const int fitting = std::min(static_cast<int>(available / workerRowPitch), maxRows);
     const auto workers = static_cast<int>(m_waits.workers.size());
-    return workers <= std::max(fitting, ownRows)
+    // On a very low screen, the charts below need the space more.
+    const bool mayExceed
+        = workers <= ownRows && heightInEms(workers) * m_em <= 1.25 * m_area.height();
+    return workers <= std::max(fitting, minSummaryRows + 1) || mayExceed
         ? workers
         : std::clamp(fitting, minSummaryRows, maxSummaryRows);
 }

@@ -42,7 +42,7 @@ public:
         m_axis = m_plot = room.adjusted(0, 0, -stored - m_tile.width() / 2 - 4, 0);
         if (!m_baseline || isEnlarged())
             return;
-        const double unused = m_axis.width() - ownBarWidth();
+        const double unused = m_axis.width() - widthOf(ownSeconds());
         m_plot = m_plot.adjusted(0, 0, -unused, 0);
         m_stored = m_stored.translated(-unused, 0);
         m_showsSaving
@@ -62,7 +62,8 @@ public:
             m_showsSaving ? drawSent(rank) : drawStored(rank);
         }
         if (m_baseline)
-            drawStepTotals(m_scene, m_input, *m_baseline, ownSeconds(), m_axis);
+            drawStepTotals(m_scene, m_input, *m_baseline,
+                {m_axis.topLeft(), QSizeF(widthOf(longestMean()), m_axis.height())});
         if (isEnlarged())
             drawEnlargement();
         if (m_input.slice.empty())
@@ -91,14 +92,16 @@ private:
     bool isEnlarged() const {
         return m_baseline && m_baseline->ownSeconds < 0.3 * m_baseline->seconds;
     }
-    double ownBarWidth() const {
-        return m_axis.width() * std::min(1.0, ownSeconds() / m_baseline->seconds);
+    double longestMean() const { return std::max(m_baseline->seconds, m_baseline->ownSeconds); }
+    double widthOf(double seconds) const {
+        return m_axis.width() * seconds / std::max(longestMean(), ownSeconds());
     }
 
     /// From the ends of the pipeline's bar to those of its schedule.
     void drawEnlargement() const {
         const double top = m_scene.area.top() + (stepTotalsLines - 0.25) * m_scene.lineHeight();
-        for (const auto& [from, to] : {std::pair{0.0, 0.0}, {ownBarWidth(), m_plot.width()}})
+        for (const auto& [from, to] :
+            {std::pair{0.0, 0.0}, {widthOf(ownSeconds()), m_plot.width()}})
             m_scene.line({m_axis.left() + from, top, m_plot.left() + to, laneOf(0).top()},
                 Ink::Secondary, 1);
     }
@@ -218,7 +221,8 @@ private:
                 head.adjusted(0, 0, -width, 0), {heading, SceneText::tr("Time")}, {.align = -1});
         else
             m_scene.text(head.adjusted(m_scene.area.left() - head.left(), 0, -width, 0),
-                {throughput}, {Ink::Text, -1, true});
+                {SceneText::tr("This step: %1").arg(throughput), throughput},
+                {Ink::Text, -1, true});
     }
 
     void explain() const {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/portable/scene/step_totals.h"
 
+#include "engine/scenario/cluster/stragglers.h"
 #include "engine/words/number_text.h"
 
 #include <algorithm>
@@ -20,15 +21,21 @@ TotalsPart idlePart(double seconds) {
     return {Ink::Waiting, seconds, {SceneText::tr("idle for %1").arg(time), time}};
 }
 
-/// By the mean worker.
-double secondsComputing(const RoundSlice& slice) {
+/// The mean of the workers that are no stragglers, as in the baseline's bar.
+double secondsComputing(const SceneInput& input) {
+    const RoundSlice& slice = input.slice;
+    std::vector<Rank> skipped = slowerWorkers(input.scenario);
+    if (skipped.size() >= slice.states.size())
+        skipped.clear();
     double seconds = 0;
-    for (const std::vector<StateEvent>& states : slice.states)
-        forEachState(
-            states, {slice.round.begin, slice.round.end}, [&](NodeState state, Lifetime part) {
-                if (state == NodeState::Compute || state == NodeState::Update)
-                    seconds += (part.until - part.from).seconds() / double(slice.states.size());
-            });
+    for (Rank rank = 0; rank < std::ssize(slice.states); ++rank)
+        if (!std::ranges::contains(skipped, rank))
+            forEachState(slice.states[std::size_t(rank)], {slice.round.begin, slice.round.end},
+                [&](NodeState state, Lifetime part) {
+                    if (state == NodeState::Compute || state == NodeState::Update)
+                        seconds += (part.until - part.from).seconds()
+                            / double(slice.states.size() - skipped.size());
+                });
     return seconds;
 }
 
@@ -49,8 +56,9 @@ std::vector<TotalsPart> baselineParts(const BaselineStep& step) {
 
 } // namespace
 
-void drawStepTotals(StageScene& scene, const SceneInput& input, const BaselineStep& baseline,
-    double ownSeconds, const QRectF& axis) {
+void drawStepTotals(
+    StageScene& scene, const SceneInput& input, const BaselineStep& baseline, const QRectF& axis) {
+    const double ownSeconds = baseline.ownSeconds;
     const double line = scene.lineHeight(), longest = std::max(baseline.seconds, ownSeconds);
     const auto drawRow = [&](int number, const QStringList& names, double seconds,
                              const QStringList& totals, const std::vector<TotalsPart>& parts) {
@@ -75,7 +83,7 @@ void drawStepTotals(StageScene& scene, const SceneInput& input, const BaselineSt
     };
     drawRow(0, {baseline.name, baseline.name.section(u',', 0, 0), SceneText::tr("Baseline")},
         baseline.seconds, {durationText(baseline.seconds)}, baselineParts(baseline));
-    const double computing = secondsComputing(input.slice);
+    const double computing = std::min(ownSeconds, secondsComputing(input));
     QStringList totals{durationText(ownSeconds)};
     if (ownSeconds < baseline.seconds)
         totals = QStringList{SceneText::tr("%1, which saves %2")

@@ -8,10 +8,9 @@ namespace ringside {
 /// The height of drawStepTotals(), in lines.
 inline constexpr double stepTotalsLines = 2.8;
 
-/// Two bars on one time axis, at the top of a pipeline's scene: the baseline's step, and that of
-/// the pipeline's mean worker. Both begin with their computation, so that the baseline's sending
+/// Two bars on one time axis, at the top of a pipeline's scene: the mean steps of the baseline
+/// and of the pipeline. Both begin with their computation, so that the baseline's sending
 /// stands above the pipeline's idle time. `axis` has the length of the longer step.
-void drawStepTotals(
-    StageScene&, const SceneInput&, const BaselineStep&, double ownSeconds, const QRectF& axis);
+void drawStepTotals(StageScene&, const SceneInput&, const BaselineStep&, const QRectF& axis);
 
 } // namespace ringside

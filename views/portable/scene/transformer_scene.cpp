@@ -30,8 +30,10 @@ public:
         const QRectF head(
             scene.area.topLeft(), QSizeF(scene.area.width(), (narrow ? 2.2 : 1.2) * line));
         m_heading = narrow ? rowsOf(head, 2, 1) : columnsOf(head, 2, 0);
-        scene.text(narrow ? rowsOf(head, 2, 0) : columnsOf(head, 2, 1), {throughputText(input)},
-            {Ink::Text, narrow ? -1 : 1, true});
+        if (const QString throughput = throughputText(input); !throughput.isEmpty())
+            scene.text(narrow ? rowsOf(head, 2, 0) : columnsOf(head, 2, 1),
+                {SceneText::tr("This step: %1").arg(throughput), throughput},
+                {Ink::Text, narrow ? -1 : 1, true});
         m_model = {head.left(), head.bottom() + 2, head.width(), 0.7 * line};
         const QRectF rest = scene.area.adjusted(0, head.height() + 1.6 * line, 0, -4);
         m_block = columnsOf(rest, 100, 0, 28);

@@ -11,6 +11,7 @@
 #include "views/portable/scene/scene.h"
 
 #include <algorithm>
+#include <ranges>
 #include <set>
 
 namespace ringside {
@@ -91,21 +92,27 @@ KeyEntries scriptKey(const ScriptTrace& script) {
     return key;
 }
 
-/// At most five entries. A picture's own marks come first, and then yellow, because the title
-/// already says who computes and sends.
+/// The key has space for so many entries. Further ones appear where its last row has some left.
+constexpr std::size_t mainKeyEntries = 5;
+
+/// A picture's own marks are among the main entries, and then yellow, because the title already
+/// says who computes and sends.
 KeyEntries withStates(KeyEntries own, const QStringList& absent) {
-    constexpr std::size_t maxEntries = 5;
     const auto isAbsent
         = [&](const KeyEntry& entry) { return std::ranges::contains(absent, entry.text); };
     std::erase_if(own, isAbsent);
-    own.resize(std::min(own.size(), maxEntries - 1));
+    own.resize(std::min(own.size(), mainKeyEntries - 1));
     KeyEntries key = stateKey();
     std::erase_if(key, isAbsent);
-    for (const Activity dropped : {Activity::Sending, Activity::Computing})
-        if (own.size() + key.size() > maxEntries)
-            std::erase_if(
-                key, [&](const KeyEntry& entry) { return entry.text == activityWord(dropped); });
-    key.insert(key.end(), own.begin(), own.end());
+    KeyEntries further;
+    for (const Activity moved : {Activity::Sending, Activity::Computing})
+        if (const auto entry = std::ranges::find(key, activityWord(moved), &KeyEntry::text);
+            entry != key.end() && own.size() + key.size() > mainKeyEntries) {
+            further.push_back(*entry);
+            key.erase(entry);
+        }
+    key.append_range(own);
+    key.append_range(further);
     return key;
 }
 
@@ -248,7 +255,7 @@ int keyRows(const std::vector<KeyEntry>& entries, double width) {
     constexpr int maxRows = 3;
     int rows = 1;
     double used = 0;
-    for (const KeyEntry& entry : entries) {
+    for (const KeyEntry& entry : entries | std::views::take(mainKeyEntries)) {
         const double own
             = keySymbolHeight * entry.symbol.width + gaps + estimatedWidth(entry.text, 11.7);
         rows += used + own > width + lastGap;
