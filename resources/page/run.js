@@ -27,7 +27,7 @@ const running = list => { let value = 0; return list.map(step => value += step);
 
 /** One run. Times are seconds of cluster time; those of a round count from its begin. */
 class Run {
-  constructor(data, place) {
+  constructor(data, place, scenes = new Scenes(data.scenes)) {
     Object.assign(this, data);
     this.place = page.lesson ? 0 : place; // among those side by side
     this.hue = page.hues[place];
@@ -35,8 +35,7 @@ class Run {
     this.rounds = data.rounds.map(row => ({ row, number: row[0], begin: row[1] * this.unit, length: row[2] * this.unit, stragglers: row[4], diagrams: row[5], rows: row[6] }));
     this.marks = data.marks.map(([number, time, words]) => ({ number, at: time * this.unit, words }));
     this.learning = data.learning.filter(point => point[1] !== null).map(([time, value]) => [time * this.unit, value]);
-    this.words = data.scenes.words;
-    this.scenes = new Scenes(data.scenes);
+    this.scenes = scenes;
     this.unpacked = new Map();
   }
 
@@ -55,7 +54,7 @@ class Run {
     return { run: this, index, number, begin, length, keys, cursor, uses: unpackUses(uses, times), stops: running(stops).map(seconds), opening: seconds(opening),
       pieces: folds.map((fold, i) => ({ from: clockTimes[i], to: clockTimes[i + 1], seconds: milliseconds[i] / 1000, fold: fold > 0 })),
       states: states.map(([starts, values]) => running(starts).map((start, i) => ({ at: times[start], state: values[i] }))),
-      heads: titles.map(([i, word]) => ({ at: times[i], text: this.words[word] })),
+      heads: titles.map(([i, word]) => ({ at: times[i], text: this.scenes.word(word) })),
       sends: sends.map(([node, from, to]) => ({ node, from: times[from], to: times[to] })) };
   }
 
@@ -80,7 +79,8 @@ function otherPieces(round) {
 }
 const clockOf = round => round.clock ??= new Clock(sharedPieces(round.pieces, otherPieces(round)));
 
-const say = page.text, recorded = page.runs.map((data, place) => new Run(data, place));
+const sharedScenes = page.scenes ? new Scenes(page.scenes) : undefined;
+const say = page.text, recorded = page.runs.map((data, place) => new Run(data, place, sharedScenes));
 /** Those on screen: side by side, or in a lesson one after the other. */
 let runs = page.lesson ? recorded.slice(0, 1) : recorded;
 /** The run that takes longest: playback goes through its rounds, and others follow its time. */

@@ -34,6 +34,9 @@ class Scenes {
     this.#columns = data.shapes.map(running);
   }
 
+  /** @param {number} number */
+  word(number) { return this.#data.words[number]; }
+
   /** @param {ShownItem} shown */
   description(shown) { return this.#text(this.#data.items[shown.item][1], shown); }
 
@@ -83,7 +86,7 @@ class Scenes {
    * @param {ShownItem} shown
    */
   #text(word, { done = 0, elapsed = 0 }) {
-    return this.#data.words[word].replace('\x01', String(Math.floor(100 * done + 1e-6))).replace('\x02', () => duration(elapsed));
+    return this.word(word).replace('\x01', String(Math.floor(100 * done + 1e-6))).replace('\x02', () => duration(elapsed));
   }
 }
 

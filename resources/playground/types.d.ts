@@ -36,7 +36,7 @@ interface Change {
   onApplied?(): void;
 }
 interface Slot { scenario: EditedScenario; run: RunAnswer; effort: 'quick' | 'full' | 'train' }
-interface LessonRuns { runs: RunData[]; hues: number[]; palette: number[]; places: number[]; links: string[] }
+interface LessonRuns { runs: RunData[]; scenes: object; hues: number[]; palette: number[]; places: number[]; links: string[] }
 interface Entry { lesson: string; act: string }
 interface StoredAnswers {
   student: { id: string; name: string };

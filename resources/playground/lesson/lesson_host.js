@@ -81,7 +81,7 @@ class LessonHost {
     /** @type {LessonRuns & {try: [number, number, string, object] | string}} */
     const answer = await shell.engine.ask({ op: 'try', act, number }).catch(error => ({ try: error.message }));
     if (typeof answer.try === 'string') return answer.try;
-    const run = new Run(answer.runs[0], 0), [, value, label, pair] = answer.try;
+    const run = new Run({ ...answer.runs[0], scenes: answer.scenes }, 0), [, value, label, pair] = answer.try;
     run.hue = answer.palette[0];
     page.links.push(answer.links[0]);
     return [page.lesson.places.push(recorded.push(run) - 1) - 1, value, label, pair];

@@ -181,9 +181,10 @@ private slots:
             readAnnotator(run.file.toStdString()), {.framesPerSecond = 5});
         QVERIFY(video.title().startsWith(architectureName(ArchitectureKind(kind))));
         const PageRun page = run.page();
-        PageRounds rounds(page);
+        PageScenes scenes;
+        PageRounds rounds(page, scenes);
         QCOMPARE(nlohmann::json::parse(rounds.encode(10))[4].dump(), "[3]"); // the stragglers
-        const std::string onPage = rounds.scenes().json();
+        const std::string onPage = scenes.json();
         run.stage.setSlice(run.store.slice(10));
         QVERIFY(video.frames() > 0);
         for (qsizetype i = 0; i < video.frames(); ++i) {

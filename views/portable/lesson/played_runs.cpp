@@ -46,14 +46,16 @@ int PlayedRuns::add(const Scenario& scenario, const std::string& record, ShownRo
         throw FileError(
             phrase("Cannot show one of this lesson's runs because that run completed no steps."));
     m_runs.push_back({hueOf(scenario.architecture.kind),
-        pageData(run, request, shareOfPage, [this](double) { return m_goesOn(); }).json});
+        pageData(
+            run, request, shareOfPage, [this](double) { return m_goesOn(); }, &m_scenes)
+            .json});
     return place->second;
 }
 
 std::vector<std::size_t> PlayedRuns::addTo(PageContent& page) const {
     const auto likeness = [this](std::size_t number) {
         const auto& [hue, data] = m_runs[number];
-        return std::pair(hue, std::string_view(data).substr(data.find("\"scenes\"")));
+        return std::pair(hue, std::string_view(data).substr(data.find("\"contents\"")));
     };
     std::vector<std::size_t> order(m_runs.size()), places(m_runs.size());
     std::iota(order.begin(), order.end(), 0);
@@ -62,6 +64,7 @@ std::vector<std::size_t> PlayedRuns::addTo(PageContent& page) const {
         places[order[place]] = place;
         page.add(m_runs[order[place]].data, m_runs[order[place]].hue);
     }
+    page.setSharedScenes(m_scenes);
     return places;
 }
 

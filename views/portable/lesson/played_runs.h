@@ -65,6 +65,7 @@ private:
     SetupLink m_link;
     QTemporaryDir m_folder{QDir::temp().filePath("ringside-page-XXXXXX")};
     std::vector<Run> m_runs;
+    PageScenes m_scenes; ///< the runs of a lesson have many shapes in common
     std::vector<ArchitectureKind> m_architectures;
     std::map<std::pair<std::string, ShownRounds>, int> m_numbers; ///< by scenario and rounds
     std::map<std::string, Try> m_tries;

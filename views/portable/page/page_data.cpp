@@ -166,12 +166,13 @@ Json factsOf(const PageRun& run, PageRounds& rounds) {
 } // namespace
 
 PageData pageData(const PageRun& run, const PageRequest& request, double share,
-    const std::function<bool(double)>& goesOn) {
-    PageRounds encoder(run);
+    const std::function<bool(double)>& goesOn, PageScenes* sharedScenes) {
+    PageScenes scenes;
+    PageRounds encoder(run, sharedScenes ? *sharedScenes : scenes);
     const auto kept = keptRounds(encoder, wantedRounds(run, request), share, goesOn);
     PageData data{jsonText(factsOf(run, encoder)), kept.size()};
     data.json.pop_back(); // the closing brace
-    data.json += ",\"scenes\":" + encoder.scenes().json() + ",\"contents\":["
+    data.json += (sharedScenes ? "" : ",\"scenes\":" + scenes.json()) + ",\"contents\":["
         + encoder.contents().elements() + "],\"rounds\":[";
     for (const auto& [index, text] : kept)
         data.json += text + ',';
@@ -195,8 +196,9 @@ void PageContent::add(const std::string& run, std::size_t hue) {
 }
 
 std::string PageContent::json(const std::string& more) const {
-    return "{\"text\":" + m_text + ",\"inks\":" + jsonText(Json(inkNames)) + ",\"hues\":[" + m_hues
-        + "],\"runs\":[" + m_runs + ']' + more + '}';
+    return "{\"text\":" + m_text + ",\"scenes\":" + m_scenes
+        + ",\"inks\":" + jsonText(Json(inkNames)) + ",\"hues\":[" + m_hues + "],\"runs\":[" + m_runs
+        + ']' + more + '}';
 }
 
 } // namespace ringside

@@ -75,9 +75,10 @@ Time openingMoment(const RoundSlice& slice, Lifetime wait, const std::vector<Tim
 
 } // namespace
 
-PageRounds::PageRounds(const PageRun& run)
+PageRounds::PageRounds(const PageRun& run, PageScenes& scenes)
     : m_run(run)
     , m_reader(run.file, run.scenario())
+    , m_scenes(scenes)
     , m_animation(run, m_scenes) { }
 
 std::int64_t PageRounds::units(Time time) const {

@@ -9,8 +9,8 @@ namespace ringside {
 /// Rounds of a run as the page's player reads them (resources/page/run.js).
 class PageRounds {
 public:
-    /// `run` must outlive it. Throws FileError.
-    explicit PageRounds(const PageRun& run);
+    /// Both must outlive it. Throws FileError.
+    PageRounds(const PageRun& run, PageScenes& scenes);
 
     /// One round as JSON; `index` into the store's rounds. Empty: the file does not have it.
     std::string encode(std::size_t index);
@@ -28,7 +28,7 @@ private:
 
     const PageRun& m_run;
     RoundReader m_reader;
-    PageScenes m_scenes;
+    PageScenes& m_scenes;
     PageAnimation m_animation;
     NumberedJson m_contents;
     std::int64_t m_unit = 0; ///< picoseconds; 0 = no round yet
