@@ -46,7 +46,7 @@ int WorkerRows::rowCount() const {
     const auto workers = static_cast<int>(m_waits.workers.size());
     // On a very low screen, the charts below need the space more.
     const bool mayExceed
-        = workers <= ownRows && heightInEms(workers) * m_em <= 1.25 * m_area.height();
+        = workers <= ownRows && heightInEms(workers) * m_em <= 1.05 * m_area.height();
     return workers <= std::max(fitting, minSummaryRows + 1) || mayExceed
         ? workers
         : std::clamp(fitting, minSummaryRows, maxSummaryRows);

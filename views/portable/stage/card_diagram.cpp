@@ -128,7 +128,7 @@ public:
         if (m_look.diagram != CardLook::Diagram::Progress || m_look.activity != Activity::Computing)
             m_scene.symbol(activity.icon, m_place.rect.center() - QPointF(0, std::max(line, 10.0)),
                 iconSize * m_diameter);
-        m_scene.write(square(0.85 * wideInner), {name, name.mid(1)},
+        m_scene.write(square(0.92 * wideInner), {name, name.mid(1)},
             legibleSize(nameSize * m_diameter), {activity.text, 0, true});
         if (m_inner == thinInner && line >= minTextPixels)
             m_scene.write(square(0.8 * m_inner).translated(0, line), {m_look.note},
