@@ -1,3 +1,3 @@
 ringside_depends(engine/answer engine/base engine/scenario engine/setup engine/words views/playback views/portable
-  views/session views/theme views/widgets views/words)
+  views/session views/widgets views/words)
 ringside_room(LINK Qt6::Widgets)
