@@ -115,8 +115,9 @@ private slots:
         QTest::addColumn<int>("kind");
         QTest::addColumn<QString>("settings");
         for (const Architecture& row : catalog()) {
-            QTest::addRow("%s", row.id.data()) << int(row.kind) << QString("workers=8");
-            QTest::addRow("%s, slow", row.id.data())
+            QTest::addRow("%s", std::string(row.id).c_str())
+                << int(row.kind) << QString("workers=8");
+            QTest::addRow("%s, slow", std::string(row.id).c_str())
                 << int(row.kind)
                 << QString(
                        R"(bandwidth=10Mbit/s stragglers=[{"kind":"fixed","worker":3,"factor":4}])");

@@ -271,7 +271,7 @@ private slots:
         QTest::addColumn<int>("kind");
         for (const Architecture& row : catalog())
             if (row.kind != ArchitectureKind::Pipeline) // its stages wait by design
-                QTest::newRow(row.id.data()) << int(row.kind);
+                QTest::newRow(std::string(row.id).c_str()) << int(row.kind);
     }
     void theReplayShowsMessagesMostOfTheTime() {
         QFETCH(int, kind);

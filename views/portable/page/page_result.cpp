@@ -61,6 +61,7 @@ constexpr double panelLine = 1.3 * minTextPixels;
 /// `draw(width)` returns the panel's scene for that width.
 int panelItem(PageScenes& scenes, const QString& description, const auto& draw) {
     std::vector<StageScene> versions;
+    versions.reserve(panelWidths.size());
     for (const double width : panelWidths)
         versions.push_back(draw(width));
     return scenes.item(scenes.group(versions), description);

@@ -69,7 +69,8 @@ PlacedMark placed(
     const bool control = message.mark == Mark::Triangle;
     PlacedMark mark;
     mark.message = &message;
-    if ((mark.isFaded = layout.fades(message.link))) {
+    mark.isFaded = layout.fades(message.link);
+    if (mark.isFaded) {
         const QLineF path = layout.path(message.link);
         mark.radius = 0.6 * layout.dotRadius();
         moveAlong(mark, path, path.length() * message.position);
