@@ -290,7 +290,7 @@ test('both sides of a comparison are named by what sets them apart', async () =>
   tab = await Tab.open(browser, '', laptop);
   await tab.waitForText('#headline', 'per epoch');
   await tab.setField('bandwidth=10Mbit/s');
-  await tab.waitForText('#panel', 'Transfer time per step');
+  await tab.waitForText('#panel', 'Spent on transfers, per step');
   await press('#compare');
   await tab.page.waitForFunction(() => /A: [^:]*100.Mbit.*B: [^:]*10.Mbit/s.test(document.getElementById('stages').textContent));
 });
