@@ -33,14 +33,27 @@ function exportedData(file) {
 const withoutWeights = result => JSON.parse(JSON.stringify(result, (key, value) =>
   (/loss|accuracy|spread|norm|drift|sha256|wall_s|maths_variant|^model$/.test(key) ? undefined : value)));
 
-/** The steps with their texts in place of indices, which depend on the steps that were kept. */
-function spelledOut({ rounds, words, looks }, count) {
-  return rounds.slice(0, count).map(row => row.map((part, column) => {
-    if (column === 4) return part.map((list, i) => (i === 3 ? list.map(word => words[word]) : list));
-    if (column === 6) return [part[0], part[1], part[2].map(look => looks[look].map((word, i) => (i < 7 ? words[word] : word)))];
-    if (column === 7) return part.map(([time, word]) => [time, words[word]]);
-    return column === 11 ? words[part] : part;
-  }));
+/** The first rounds, with the shapes and texts themselves in place of their numbers. */
+function spelledOut({ rounds, contents, scenes: { shapes, words, polygons, groups, items } }, count) {
+  const running = list => { let sum = 0; return list.map(step => sum += step); }, columns = shapes.map(running), text = 13, outline = 23, polygon = 6;
+  const shape = number => {
+    const values = columns.map(column => column[number]), [kind, ink] = values;
+    return { kind, ink, text: words[values[text]], near: [...values.slice(2, text), ...values.slice(text + 1, outline), ...kind === polygon ? polygons[values[outline]].flat() : []] };
+  };
+  const item = number => ({ description: words[items[number][1]], shapes: running(groups[items[number][0]].flat()).map(shape) });
+  return rounds.slice(0, count).map(([step, begin, length, content, stragglers, diagrams]) => {
+    const { uses: [shown, ...times], titles, keys, ...rest } = contents[content];
+    return { step, begin, length, stragglers, diagrams, ...rest, shown: running(shown).map(item), uses: times,
+      titles: titles.map(([time, word]) => [time, words[word]]), keys: keys.map(key => key.map(item)) };
+  });
+}
+
+/** The builds' maths libraries differ in the last bit, so a rounded coordinate may differ by 1, and a heading by a full turn. */
+function withCoordinatesOf(own, other) {
+  if (typeof own !== 'object' || !own || !other) return own;
+  if (own.near) return { ...own, near: own.near.map((value, i) => [1, 360].includes(Math.abs(value - other.near[i])) ? other.near[i] : value) };
+  return Array.isArray(own) ? own.map((part, i) => withCoordinatesOf(part, other[i]))
+    : Object.fromEntries(Object.entries(own).map(([key, part]) => [key, withCoordinatesOf(part, other[key])]));
 }
 
 async function compareWithNative(name, file, language) {
@@ -52,8 +65,10 @@ async function compareWithNative(name, file, language) {
   const count = Math.min(10, page.rounds.length);
   cli('export', `${name}.ringside`, '--what', 'page', '--rounds', `1..${count}`, '--lang', language, '--to', `${name}.html`);
   const exported = exportedData(`${name}.html`).runs[0];
-  assert.deepEqual(spelledOut(page, count), spelledOut(exported, count), name);
-  for (const key of ['layouts', 'traffic', 'links', 'memory', 'epochs', 'bars', 'marks', 'name']) assert.deepEqual(page[key], exported[key], `${name}: ${key}`);
+  const expected = spelledOut(exported, count);
+  assert.deepEqual(withCoordinatesOf(spelledOut(page, count), expected), expected, name);
+  assert.deepEqual(page.stage.layouts, exported.stage.layouts, name);
+  for (const key of ['epochs', 'marks', 'name']) assert.deepEqual(page[key], exported[key], `${name}: ${key}`);
 }
 
 async function edited(scenario, ...changes) {

@@ -116,8 +116,11 @@ Json timeJson(const RunResult& result, const Scenario& whole, RunEffort effort) 
     const Scenario& scenario = result.scenario;
     const RunMetrics metrics = runMetrics(result);
     double seconds = isTimedPerStep(scenario) ? metrics.stepSeconds : metrics.wholeEpochSeconds;
+    // The mean step of less than an epoch includes the start-up, so the prediction replaces it.
+    const bool isSample = effort == RunEffort::Train && result.epochs.empty()
+        && result.end.outcome == Outcome::Finished && result.changes.empty();
     if (const std::optional<ModelInput> input = simulationInput(whole);
-        input && effort == RunEffort::Full)
+        input && (effort == RunEffort::Full || isSample))
         if (const SetupResult time = timeOfEstimate(whole, directAnswerEstimator()(*input));
             !time.isApproximate)
             seconds = time.value.value_or(seconds);
