@@ -9,7 +9,7 @@ interface LayoutRow {
 interface LayoutsData { answer: string; remark: string; capacity: number; capacityText: string; memoryParts: string[][]; timeParts: string[][]; rows: LayoutRow[] }
 interface BaselineLinks { baseline?: string; undone?: string; rival?: string; fixed?: string; rate?: string }
 interface EditedScenario extends BaselineLinks { link: string; choices: string; workload: string; name: string; notes: string; warnings: string; trainable: boolean; prefersBars: boolean; controls: Control[]; layouts: LayoutsData | null }
-interface RunData { name: string; short: string; rounds: [number, number, number][]; count: number; unit: number }
+interface RunData { scenes?: object; name: string; short: string; rounds: [number, number, number][]; count: number; unit: number }
 interface RunAnswer {
   page: RunData; hue: number; complete: boolean; summary: string; offer?: { text: string; request: EditRequest }; extent: string; calculation: string;
   settings: string; time: RunTime; epochs: string[]; nodes: string[];
