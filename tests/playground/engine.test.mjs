@@ -38,10 +38,11 @@ function spelledOut({ rounds, contents, scenes: { shapes, words, polygons, group
   const running = list => { let sum = 0; return list.map(step => sum += step); }, columns = shapes.map(running), text = 13, outline = 23, polygon = 6;
   const shape = number => {
     const values = columns.map(column => column[number]), [kind, ink] = values;
-    // A pipeline names its waits by the answer's main reason, which the playground knows only with a baseline.
-    return { kind, ink, text: words[values[text]].replace(/^bubble$/, 'idle'), near: [...values.slice(2, text), ...values.slice(text + 1, outline), ...kind === polygon ? polygons[values[outline]].flat() : []] };
+    return { kind, ink, text: words[values[text]], near: [...values.slice(2, text), ...values.slice(text + 1, outline), ...kind === polygon ? polygons[values[outline]].flat() : []] };
   };
-  const item = number => ({ description: words[items[number][1]], shapes: running(groups[items[number][0]].flat()).map(shape) });
+  // A pipeline names its waits by the answer's main reason, which the playground knows only with a baseline.
+  const isCompared = one => !['bubble', 'idle'].includes(one.text);
+  const item = number => ({ description: words[items[number][1]], shapes: running(groups[items[number][0]].flat()).map(shape).filter(isCompared) });
   return rounds.slice(0, count).map(([step, begin, length, content, stragglers, diagrams]) => {
     const { uses: [shown, ...times], titles, keys, ...rest } = contents[content];
     return { step, begin, length, stragglers, diagrams, ...rest, shown: running(shown).map(item), uses: times,
