@@ -13,7 +13,7 @@ namespace ringside {
 struct StageStyle {
     Theme theme = Theme::light();
     QFont font; ///< its family
-    std::map<Ink, QColor> inks = {}; ///< in place of the theme's
+    std::map<Ink, QColor> inks; ///< in place of the theme's
 
     QFont sized(double pixels, bool bold = false) const;
 };

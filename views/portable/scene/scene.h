@@ -71,8 +71,8 @@ struct SceneShape {
     QPointF heading = {}; ///< a unit vector, for a tip that points where a message goes
     double arcStart = 0, arcLength = 0, arcGrowth = 0; ///< in turns, clockwise from the top
     /// From the rectangle's centre, in units of its height. They are filled by the even-odd rule.
-    std::vector<std::vector<QPointF>> polygons = {};
-    QStringList shorterTexts = {};
+    std::vector<std::vector<QPointF>> polygons;
+    QStringList shorterTexts;
 
     bool changes() const { return endRect || sizeChange != 0 || arcGrowth != 0; }
 

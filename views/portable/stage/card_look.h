@@ -24,12 +24,12 @@ struct CardLook {
     /// A bar of so many cells. While the node computes, `growth` is added to the cells `done`.
     int cells = 1;
     double done = 0, growth = 0;
-    std::vector<int> sums = {}; ///< gradients by chunk
+    std::vector<int> sums; ///< gradients by chunk
     int completeSum = 0;
     bool countsSums = false;
-    std::vector<std::pair<Ink, double>> shares = {}; ///< of the recent time
+    std::vector<std::pair<Ink, double>> shares; ///< of the recent time
     /// The latest gradient and the residual. Only a rectangular card has space for them.
-    std::vector<double> compression = {};
+    std::vector<double> compression;
     bool dropsResidual = false;
 
     bool operator==(const CardLook&) const = default;
