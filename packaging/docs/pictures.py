@@ -82,12 +82,12 @@ def grab(gui: Gui, path: Path, widget: str = "MainWindow") -> None:
 
 
 def pause_at(gui: Gui, steps: int, hops: int, finished: str = "finished in") -> None:
-    """Rewinds the replay of a short run, and moves it forward by whole steps and then by hops."""
+    """Rewinds the replay of a run of up to 20 epochs, and moves it forward by whole steps and then by hops."""
     gui.wait_for(finished)
     gui.do("click", "Step back (Left)")
     gui.ask("click", "Pause (Space)")
     back, forward = "Step back (Left)", "Step forward (Right)"
-    for stride, button, count in (("epoch", back, 12), ("step", forward, steps), ("hop", forward, hops)):
+    for stride, button, count in (("epoch", back, 21), ("step", forward, steps), ("hop", forward, hops)):
         gui.do("action", f"by {stride}")
         for _ in range(count):
             gui.ask("click", button)
@@ -167,27 +167,24 @@ def window(space: Workspace, path: Path) -> None:
         for number, (x, y) in enumerate(places, 1)), path)
 
 
-HIGH_LATENCY = "--set workers=8 --set latency=5ms"
 SLOW_WORKER = """--set 'stragglers=[{"kind":"fixed","worker":3,"factor":4}]'"""
-# Settings under which each architecture wins, and how far through a step's replay its picture lies.
-WINNING = {"ps": ("--set workers=8 --set latency=20ms --set bandwidth=200Mbit/s", 0.21), "p2p": (HIGH_LATENCY, 0.55),
-           "p2p-sharded": (HIGH_LATENCY, 0.7), "ring": ("--set workers=8", 0.55), "sharded": ("", 0.3),
-           "recursive-doubling": (HIGH_LATENCY, 0.55), "halving-doubling": (HIGH_LATENCY, 0.5),
-           "tree": (HIGH_LATENCY, 0.43), "hierarchical": ("--set workers=8", 0.6),
-           "eager-solo": (SLOW_WORKER, 0.6),
-           "eager-majority": (SLOW_WORKER, 0.6), "eager-quorum": (SLOW_WORKER, 0.6), "ps-async": ("", 0.5),
-           "gossip": (HIGH_LATENCY, 0.7), "local-sgd": ("--set bandwidth=10Mbit/s", 0.7),
-           "pipeline": ("--set bandwidth=20Mbit/s", 0.5),
-           "tensor": ("--set model.layers=[196,256,256,256,256,256,256,256,10]", 0.3)}
+# What each calculation in guide/architectures.md adds to first-run with eight workers, and how far through a step's
+# replay its picture lies. --architecture supplies the racks of hierarchical and the eight layers of a split model.
+WORKED_EXAMPLES = {
+    "ps": ("", 0.4), "p2p": ("", 0.55), "p2p-sharded": ("", 0.7), "ring": ("", 0.55), "recursive-doubling": ("", 0.55),
+    "halving-doubling": ("", 0.5), "tree": ("", 0.43), "hierarchical": ("", 0.6), "eager-solo": (SLOW_WORKER, 0.6),
+    "eager-majority": (SLOW_WORKER, 0.6), "eager-quorum": (f"{SLOW_WORKER} --set quorum=7", 0.6), "ps-async": ("", 0.5),
+    "gossip": ("", 0.7), "local-sgd": ("", 0.7), "sharded": ("", 0.3), "pipeline": ("--set schedule=gpipe", 0.5),
+    "tensor": ("", 0.3)}
 
 
 def architecture(kind: str, space: Workspace, path: Path) -> None:
-    settings, share = WINNING[kind]
+    settings, share = WORKED_EXAMPLES[kind]
     start = "first-run"
     if kind == "ring":  # the server is then its baseline
         start = "ps.ringside"
-        space.cli(f"simulate first-run --architecture ps {settings} --set epochs=4 --record {start}")
-    space.cli(f"simulate {start} {settings} --architecture {kind} --set epochs=4 --record run.ringside")
+        space.cli(f"simulate first-run --set workers=8 --architecture ps --record {start}")
+    space.cli(f"simulate {start} --set workers=8 --architecture {kind} {settings} --record run.ringside")
     space.cli("export run.ringside --presented --fps 8 --size 1280x720px -o frame.png")
     frames = sorted(space.folder.glob("frame-*.png"))
     shutil.copyfile(frames[int(share * len(frames))], path)
@@ -203,9 +200,7 @@ def faults(space: Workspace, path: Path) -> None:
 
 def class_step(space: Workspace, path: Path, *choices: tuple[str, str], hops: int = 2) -> None:
     """Makes the choices of the class tutorial one after the other, each of which starts a run."""
-    scenario = space.folder / "short.json"
-    scenario.write_text(space.cli("scenario show first-run --set training.epochs=2"))
-    with space.projector(scenario, "--run") as gui:
+    with space.projector("--run") as gui:
         for control, choice in (("Architecture", "Parameter server"), ("Workers", "8"), *choices):
             gui.wait_for("finished in")
             gui.do("choose", control, choice)
@@ -469,7 +464,7 @@ def tutorial_straggler(space: Workspace, path: Path) -> None:
 
 
 PICTURES: dict[str, Callable[[Workspace, Path], None]] = page_pictures() | {"run-tab.gif": run_tab} | {
-    f"architecture-{kind}.png": partial(architecture, kind) for kind in WINNING} | {
+    f"architecture-{kind}.png": partial(architecture, kind) for kind in WORKED_EXAMPLES} | {
     make.__name__.replace("_", "-") + ".png": make
     for make in (window, one_step, faults, side_by_side, seeds, lessons, what_if, scaling, layouts, transformer, python,
                  table_preview, memory, paper_models_measured, animation_families, playground, torchrun,
