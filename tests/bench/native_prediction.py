@@ -29,7 +29,7 @@ def main() -> None:
 
         calibration = call("calibrate", "--out", "host.json")
         print(calibration["host"], "(host was busy)" if calibration["host_busy"] else "")
-        print("architecture  workers  predicted s  measured s  deviation")
+        print("architecture  workers  predicted s  measured s      error")
         for kind in options.kinds.split(","):
             for workers in options.workers.split(","):
                 fields = [f"--set=architecture.kind={kind}", f"--set=cluster.workers={workers}"]
@@ -38,7 +38,7 @@ def main() -> None:
                 run = statistics.median(
                     statistics.mean(call("run", *fields)["epoch_s"]) for _ in range(options.repeat)
                 )
-                print(f"{kind:12}  {workers:>7}  {model:11.3f}  {run:10.3f}  {run / model - 1:+9.0%}")
+                print(f"{kind:12}  {workers:>7}  {model:11.3f}  {run:10.3f}  {model / run - 1:+9.0%}")
 
 
 if __name__ == "__main__":

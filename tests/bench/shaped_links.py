@@ -115,7 +115,7 @@ def measure_once(cli, display, choices):
                 print("  disturbed:", links["disturbance"])
                 continue
             errors.setdefault(result["scenario"]["architecture"]["kind"], []).append(
-                100 * abs(links["epoch_s"] / links["model_epoch_s"] - 1))
+                100 * abs(links["model_epoch_s"] / links["epoch_s"] - 1))
         print("  median (worst) error:", ", ".join(f"{kind} {statistics.median(values):.1f} ({max(values):.1f}) %"
                                                    for kind, values in sorted(errors.items())))
 

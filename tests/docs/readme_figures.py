@@ -39,8 +39,7 @@ def claims() -> Iterator[Claim]:
     yield quoted(GUIDE + "lecturers.md", "with {} lessons", "course of {} lessons")
     yield quoted("resources/data/fashion-mini.LICENSE", "has {} small", "{} of its")
     link = REFERENCE + "validation.md#shaped-links"
-    cells = read("| `first-run` | {} s |" + " {} to {} % ({} %) |" * 3, section(link))
-    medians = cells[1:3] + cells[4:6] + cells[7:9]
+    medians = [read(f"| {name} | {{}} % |", section(link))[0] for name in ("Ring", "Peer to peer", "Parameter server")]
     yield link, "median error of {} to {} %", [min(medians), max(medians)]
 
 
