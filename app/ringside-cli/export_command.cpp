@@ -213,6 +213,10 @@ void addChartOptions(CLI::App& command, ChartOptions& chart) {
     add("--speed", chart.speed, "Playback speed of an animation; 2 is twice as fast (default: 1)",
         "X");
     add("--fps", chart.framesPerSecond, "Frames per second of an animation (default: 25)", "N");
+    add("--picture", chart.picture,
+        "Picture of an animation that has both: network or values (default: values, if they have "
+        "numbers)",
+        "NAME");
     add("--recipe", chart.recipe,
         "Read the chart settings from a JSON file (a figure recipe). Without --what, it also "
         "selects the chart",

@@ -33,7 +33,8 @@ constexpr std::array<OptionRow, 11> optionRows{{
     {"every chart", "--keep-recipe",
         "chart:study, chart:timeline, chart:contributions, chart:epochs-finished, chart:classes"},
     {"animation",
-        "--size, --look, --rounds, --speed, --fps, --timeline, --presented, --price, --progress, "
+        "--size, --look, --rounds, --speed, --fps, --picture, --timeline, --presented, --price, "
+        "--progress, "
         "--names, --lang"},
     {"page", "--title, --note, --moment, --rounds, --lang"},
 }};

@@ -35,6 +35,7 @@ struct ChartOptions {
     std::optional<std::string> rounds; ///< animation: "3" or "3..5", from 1
     std::optional<double> speed; ///< animation: of the slow motion, 1 = as in the window
     std::optional<int> framesPerSecond; ///< animation
+    std::optional<std::string> picture; ///< animation: network, values
     bool timeline = false; ///< animation
     bool presented = false; ///< animation
     bool price = false; ///< animation

@@ -13,6 +13,7 @@
 
 #include <QDeadlineTimer>
 #include <QFileInfo>
+#include <algorithm>
 
 namespace ringside {
 
@@ -38,6 +39,10 @@ AnimationStyle styleFrom(const ChartOptions& options) {
         throw ScenarioError("--speed", "must be 0.01 to 100");
     if (style.framesPerSecond < 1 || style.framesPerSecond > 60)
         throw ScenarioError("--fps", "must be 1 to 60 frames per second");
+    if (options.picture && options.picture != "network" && options.picture != "values")
+        throw ScenarioError("--picture", "must be network or values, got " + *options.picture);
+    if (options.picture)
+        style.picture = options.picture == "values" ? Picture::Values : Picture::Network;
     if (!options.size)
         return style;
     const auto size = sizeFromText(QString::fromStdString(*options.size));
@@ -79,6 +84,10 @@ bool exportAnimation(const std::vector<std::string>& runFiles, const std::string
     for (const std::string& file : runFiles)
         runs.push_back({.file = file, .name = names.value(std::ssize(runs))});
     readAnimatedRuns(runs);
+    if (options.picture && std::ranges::none_of(runs, [](const AnimatedRun& run) {
+            return hasBothPictures(run.scenario, run.annotator->context());
+        }))
+        say("warning: --picture has no effect, because this run has only one picture.");
     if (!options.rounds && runs.size() == 1) // several runs start together only in their first
         range.first = range.last = runs.front().typicalStep;
     readAnimatedSteps(runs, range.first, range.last);

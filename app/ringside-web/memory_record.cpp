@@ -3,8 +3,8 @@
 #include "app/ringside-web/memory_record.h"
 
 #include "engine/base/error.h"
+#include "engine/record/memory_sink.h"
 #include "engine/record/round_reader.h"
-#include "engine/record/run_sink.h"
 
 #include <algorithm>
 #include <iterator>
@@ -29,43 +29,6 @@ std::shared_ptr<const MemoryRecord> recordAt(const std::string& path) {
         throw FileError("There is no record named " + path + '.');
     return found->second;
 }
-
-class MemorySink final : public RunSink {
-public:
-    explicit MemorySink(std::shared_ptr<MemoryRecord> record)
-        : m_record(std::move(record))
-        , m_rows(m_record->rows) { }
-
-    void message(const MessageEvent& event) override { m_record->messages.push_back(event); }
-    void state(const StateEvent& event) override { m_rows.states.push_back(event); }
-    void step(const StepEvent& event) override { m_rows.steps.push_back(event); }
-    void change(const ChangeEvent& event) override { m_rows.changes.push_back(event); }
-    void update(const UpdateEvent& event) override { m_rows.updates.push_back(event); }
-    void trigger(const TriggerEvent& event) override { m_rows.triggers.push_back(event); }
-    void contribution(const ContributionEvent& row) override {
-        m_rows.contributions.push_back(row);
-    }
-    void memory(const MemoryEvent& event) override { m_rows.memory.push_back(event); }
-    using RunSink::drift;
-    void drift(const DriftEvent& event) override { m_rows.drift.push_back(event); }
-    void run(const RunRow& row) override { m_rows.run = row; }
-    void round(const RoundRow& row) override { m_rows.rounds.push_back(row); }
-    void epoch(const EpochRow& row) override { m_rows.epochs.push_back(row); }
-    void evaluation(const EvaluationRow& row) override { m_rows.evaluations.push_back(row); }
-    void account(const NodeAccount& account) override { m_rows.accounts.push_back(account); }
-    void finish(const EndRow& row) override { m_rows.end = row; }
-    std::string failure() override { return {}; }
-
-    // Weights are needed only to fork or export a run.
-    void snapshot(const Snapshot&) override { }
-    void dataset(RecordedData) override { }
-    void finalWeights(std::vector<float>) override { }
-    void checkpoint(const CheckpointRow&) override { }
-
-private:
-    std::shared_ptr<MemoryRecord> m_record;
-    RunBatch& m_rows;
-};
 
 /// For each node, its last state up to `begin` and all states from then until `end`.
 std::vector<StateEvent> statesBetween(const std::vector<StateEvent>& all, Time begin, Time end) {
@@ -92,8 +55,9 @@ void deleteRecords(const std::string& prefix) {
 
 std::unique_ptr<RunSink> openSimulationRecord(const std::string& path, const Scenario& scenario,
     const HostRow& host, const StoredComparison&) {
-    return std::make_unique<MemorySink>(
-        records[path] = std::make_shared<MemoryRecord>(MemoryRecord{scenario, host, {}, {}}));
+    MemoryRecord& record
+        = *(records[path] = std::make_shared<MemoryRecord>(MemoryRecord{scenario, host, {}, {}}));
+    return std::make_unique<MemorySink>(record.rows, record.messages);
 }
 
 struct RunReader::Impl {

@@ -5,7 +5,7 @@ set(lesson_rows "")
 foreach(name average-gradients where-time-goes one-server second-server three-ways round-the-ring bill-a-batch
     one-slow-worker solo how-many race watching-quorum send-early keep-a-share meet-less-often a-hundredth our-own-room
     mlp-to-resnet does-it-fit recompute pipeline-bubble gpipe-and-1f1b tensor-links stale-gradients
-    eager-momentum fit-then-faster)
+    eager-momentum fit-then-faster collectives)
   string(APPEND lesson_rows "        {\"${name}\"")
   foreach(ending md de.md)
     set(file ${PROJECT_SOURCE_DIR}/resources/lessons/${name}.${ending})

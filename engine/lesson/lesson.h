@@ -48,7 +48,7 @@ struct DrawnValue {
 struct Place {
     std::string words; ///< as the text has them
     std::string run, panel;
-    std::string key; ///< "node", "wait", "round"; empty: the panel itself
+    std::string key; ///< "node", "wait", "round", "play"; empty: the panel itself
     std::string value; ///< "server-0", "worker-3", "last", "12"
     std::optional<Act> stackedIn = {}; ///< the act that compares this timeline with others
 };
@@ -153,12 +153,16 @@ struct PlacedFormula {
 /// All numbers of its texts, answers, thoughts and promises.
 std::vector<PlacedFormula> formulasOf(const Lesson&);
 
-/// The panels that a lesson may show; all but the first four are charts of one run, by their export
+/// The panels that a lesson may show; all but the first five are charts of one run, by their export
 /// names.
-inline constexpr std::array<std::string_view, 22> lessonPanels{"stage", "timeline", "contributions",
-    "classes", "epoch-time", "accuracy", "loss", "waiting", "epoch-history", "bytes", "throughput",
-    "blame", "arrivals", "streaks", "longest-streak", "quorums", "drift", "step-times", "memory",
-    "schedule", "memory-over-time", "staleness"};
+inline constexpr std::array<std::string_view, 23> lessonPanels{"stage", "timeline", "contributions",
+    "classes", "collectives", "epoch-time", "accuracy", "loss", "waiting", "epoch-history", "bytes",
+    "throughput", "blame", "arrivals", "streaks", "longest-streak", "quorums", "drift",
+    "step-times", "memory", "schedule", "memory-over-time", "staleness"};
+
+/// The arrows of the panel "collectives", in the order in which it plays them.
+inline constexpr std::array<std::string_view, 7> collectiveIds{
+    "reduce-scatter", "allgather", "reduce", "broadcast", "scatter", "gather", "allreduce"};
 
 /// "eight/stage?node=server-0" as a place; nullopt: it leads out of the lesson.
 std::optional<Place> placeOf(std::string_view target);

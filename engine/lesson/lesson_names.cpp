@@ -19,6 +19,16 @@ bool hasSetting(const Scenario& scenario, std::string path) {
         && scenarioToJson(scenario).contains(nlohmann::ordered_json::json_pointer('/' + path));
 }
 
+void checkCollectives(const Place& place, const Scenario& scenario) {
+    if (scenario.cluster.workers != 4 || !factFault(place.run, scenario, "sum.0").empty())
+        throw Error(phrase("The panel collectives needs a trained ring of four workers."));
+    if (!place.key.empty()
+        && (place.key != "play"
+            || (place.value != "all" && !std::ranges::contains(collectiveIds, place.value))))
+        throw Error(phrase("Use collectives?play=all, or name a collective, such as ?play=%1.",
+            {nearestName(place.value, {collectiveIds.begin(), collectiveIds.end()})}));
+}
+
 class NameCheck {
 public:
     NameCheck(const Lesson& lesson, LessonFaults& faults)
@@ -144,6 +154,8 @@ void NameCheck::checkPlace(int line, const Place& place) {
                     nearestName(place.panel, {lessonPanels.begin(), lessonPanels.end()})}));
         if (place.panel == "classes")
             checkClasses(place.run);
+        if (place.panel == "collectives")
+            return checkCollectives(place, there);
         checkNode(place, there);
     });
 }

@@ -3,17 +3,20 @@
 
 #include "engine/results/metric_table.h"
 #include "engine/scenario/architectures.h"
+#include "engine/scenario/partition/chunk_map.h"
 #include "engine/scenario/schema/nearest_name.h"
 #include "engine/scenario/transformer/transformer.h"
 #include "engine/scenario/transformer/transformer_memory.h"
 #include "engine/scenario/whole_epoch.h"
 #include "engine/scenario/workload.h"
+#include "engine/simulated/simulate.h"
 #include "engine/theory/model.h"
 
 #include <algorithm>
 #include <cctype>
 #include <charconv>
 #include <limits>
+#include <numeric>
 
 namespace ringside {
 
@@ -34,6 +37,19 @@ int numberIn(std::string_view name, std::string_view before, std::string_view af
 
 int workerIn(std::string_view name) {
     return std::max(numberIn(name, "on_time."), numberIn(name, "streak."));
+}
+
+/// The worker that sums the chunk which the fact is about; -1 for other facts.
+int chunkOwnerIn(std::string_view name) {
+    return std::max(numberIn(name, "sum."), numberIn(name, "own."));
+}
+
+/// In a ring, worker i ends the reduce-scatter with chunk i + 1.
+double gradientFact(std::string_view name, const Scenario& scenario) {
+    const int workers = scenario.cluster.workers, owner = chunkOwnerIn(name);
+    const ChunkValues values = firstChunkValues(scenario);
+    const auto chunk = values.gradients.begin() + std::ptrdiff_t((owner + 1) % workers) * workers;
+    return name.starts_with("own") ? chunk[owner] : std::reduce(chunk, chunk + workers);
 }
 
 /// Sum over the workers' accounts, per worker.
@@ -154,6 +170,8 @@ double RunFacts::number(std::string_view name) const {
         return m_microbatches;
     if (name == "rounds")
         return m_rounds;
+    if (chunkOwnerIn(name) >= 0)
+        return gradientFact(name, m_scenario);
     if (const int percent = numberIn(name, "to_", "_s"); percent >= 0)
         return timeTo(percent / 100.0);
     if (const int worker = workerIn(name); worker >= 0)
@@ -187,6 +205,13 @@ Quantity factUnit(std::string_view fact) {
         metric && metric->unit == ComparedUnit::Share ? 1 : 0, fact.ends_with("_gib") ? 1 : 0};
 }
 
+ChunkValues firstChunkValues(const Scenario& scenario) {
+    const RunBatch rows = simulateFirstSteps(scenario, 1, true);
+    if (rows.chunkValues.empty())
+        throw Error(phrase("The run ends before its first step."));
+    return rows.chunkValues.front();
+}
+
 bool needsTraining(std::string_view fact) {
     return fact == "accuracy" || numberIn(fact, "to_", "_s") >= 0;
 }
@@ -195,12 +220,15 @@ std::string factFault(const std::string& run, const Scenario& scenario, std::str
     const std::string ofRun = "Run \"" + run + "\" has no ";
     std::vector<std::string> names{"epoch_s", "compute_s", "exchange_s", "sent", "memory", "rounds",
         "predicted.epoch_s", "predicted.exchange_s", "reported.epoch_s", "reported.exchange_s",
-        "to_72_s", "on_time.0", "streak.0", "activations", "peak_microbatches", "memory_gib",
-        "memory_high_gib", "weights_gib", "state_gib", "activations_gib", "gpu_gib"};
+        "to_72_s", "on_time.0", "streak.0", "sum.0", "own.0", "activations", "peak_microbatches",
+        "memory_gib", "memory_high_gib", "weights_gib", "state_gib", "activations_gib", "gpu_gib"};
     for (const Metric& metric : metricTable())
         if (metric.outputs & InLessons)
             names.emplace_back(metric.nameIn(InLessons));
-    if (const int worker = workerIn(fact); worker >= 0)
+    if (chunkOwnerIn(fact) >= 0
+        && (!hasChunkValues(scenario) || scenario.architecture.kind != ArchitectureKind::Ring))
+        return ofRun + "table of values. That needs a trained ring of 2 to 8 workers.";
+    if (const int worker = std::max(workerIn(fact), chunkOwnerIn(fact)); worker >= 0)
         return worker < scenario.cluster.workers ? ""
                                                  : ofRun + "worker-" + std::to_string(worker) + '.';
     if (needsTraining(fact) && !supports(scenario, Capability::Training))

@@ -57,6 +57,8 @@ private:
 Quantity factUnit(std::string_view fact);
 /// Why a run of this scenario has no such fact; empty: it has it.
 std::string factFault(const std::string& run, const Scenario&, std::string_view fact);
+/// Trains the first step of a scenario that has the fact "sum.0".
+ChunkValues firstChunkValues(const Scenario&);
 /// Whether the fact is known only when the model is really trained.
 bool needsTraining(std::string_view fact);
 

@@ -62,6 +62,8 @@ std::size_t ProcessTrace::rowsOfNextBatch() const {
     for (const TelemetryRow& row : m_waiting) {
         if (const auto* contribution = std::get_if<ContributionEvent>(&row.told))
             ages += contribution->ages.size();
+        if (const auto* values = std::get_if<CandidateEvent>(&row.told))
+            ages += 3 * values->gradients.size();
         slices += std::holds_alternative<SnapshotSlice>(row.told);
         if (count == maxTelemetryRows || slices > 1 || (ages > maxTelemetryAges && count > 0))
             break;

@@ -28,6 +28,7 @@ public:
     void contribution(const ContributionEvent& event) override { add(event); }
     void memory(const MemoryEvent& event) override { add(event); }
     void call(const CallEvent& event) override { add(event); }
+    void candidates(const CandidateEvent& event) override { add(event); }
     void account(const NodeAccount& account) { m_account = account; }
 
     /// Sends what there is. Nothing will be told any more that counts before `upTo`.

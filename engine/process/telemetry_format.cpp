@@ -12,7 +12,7 @@ namespace ringside {
 namespace {
 
 constexpr std::uint32_t batchMagic = 0x42545352; // "RSTB" in memory
-constexpr std::uint8_t batchVersion = 6;
+constexpr std::uint8_t batchVersion = 7;
 
 template <typename Value>
 void putValue(LittleEndianWriter& out, const Value& value) {
@@ -124,6 +124,8 @@ private:
             value = takeBelow<Value>(static_cast<std::uint8_t>(enumWords<Value>.words.size()));
         else if constexpr (std::is_arithmetic_v<Value>)
             value = m_in.take<Value>();
+        else if constexpr (std::is_same_v<Value, std::vector<float>>)
+            value = takeFloats(maxTelemetryAges);
         else
             value = takeAges();
         if constexpr (std::is_signed_v<Value> && std::is_integral_v<Value>) {
@@ -173,11 +175,13 @@ private:
             row.drift = static_cast<DriftContent>(content - 1);
         row.path = m_in.take<std::int32_t>();
         m_valid = m_valid && row.path >= 0;
-        const auto count = m_in.take<std::uint32_t>();
-        m_valid = m_valid && count <= maxSliceValues;
-        if (m_valid)
-            row.weights = m_in.takeFloats(count);
+        row.weights = takeFloats(maxSliceValues);
         return row;
+    }
+    std::vector<float> takeFloats(std::size_t limit) {
+        const auto count = m_in.take<std::uint32_t>();
+        m_valid = m_valid && count <= limit;
+        return m_valid ? m_in.takeFloats(count) : std::vector<float>();
     }
 
     LittleEndianReader m_in;

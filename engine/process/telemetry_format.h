@@ -31,7 +31,7 @@ inline constexpr std::size_t maxSliceValues = 16384;
 inline constexpr std::size_t maxTelemetryFrame = 262144;
 inline constexpr std::size_t maxTelemetryRows = 1024;
 
-/// Ages of gradients in the contributions of a batch; one contribution may have as many.
+/// Ages of gradients and candidate values in the rows of a batch; one row may have as many.
 inline constexpr std::size_t maxTelemetryAges = 16384;
 
 /// A snapshot cut into slices that can be sent.
@@ -44,7 +44,7 @@ struct TelemetryRow {
     Time at;
     std::uint32_t place = 0;
     std::variant<MessageEvent, StateEvent, MemoryEvent, StepEvent, UpdateEvent, TriggerEvent,
-        ContributionEvent, SnapshotSlice, CallEvent>
+        ContributionEvent, SnapshotSlice, CallEvent, CandidateEvent>
         told;
     /// Only for the animation: may be dropped. All others must arrive.
     bool isAnimation() const { return told.index() < 3; }

@@ -20,6 +20,7 @@ struct RunBatch {
     std::vector<StepEvent> steps;
     std::vector<MemoryEvent> memory; ///< sharded, and steps that overlap
     std::vector<CallEvent> calls; ///< of Python code
+    std::vector<ChunkValues> chunkValues; ///< each before the row of its round
     std::vector<RoundRow> rounds;
     std::vector<EpochRow> epochs;
     std::vector<EvaluationRow> evaluations;

@@ -82,6 +82,11 @@ void Recorder::call(const CallEvent& event) {
         add(event, true);
 }
 
+void Recorder::chunkValues(const ChunkValues& row) {
+    if (keeps(row.step))
+        add(row, true);
+}
+
 /// Once a large record keeps no states, each node gets a last one, so that the state before it does
 /// not seem to last until the end of the run.
 void Recorder::state(const StateEvent& event) {
@@ -229,7 +234,7 @@ void Recorder::dropDetail(PendingRows& rows) {
     drop(rows.of<MessageEvent>(), rows.of<StateEvent>(), rows.of<StepEvent>(), rows.of<RoundRow>(),
         rows.of<TriggerEvent>(), rows.of<ContributionEvent>(), rows.of<DriftEvent>(),
         rows.of<MemoryEvent>(), rows.of<CallEvent>(), rows.of<UpdateEvent>(),
-        rows.of<CheckpointRow>());
+        rows.of<ChunkValues>(), rows.of<CheckpointRow>());
     rows.weights.clear();
 }
 

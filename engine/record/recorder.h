@@ -59,6 +59,7 @@ public:
     void contribution(const ContributionEvent& event) override { add(event, true); }
     void memory(const MemoryEvent&) override;
     void call(const CallEvent&) override;
+    void chunkValues(const ChunkValues&) override;
     using TraceSink::drift;
     void drift(const DriftEvent& event) override { add(event, true); }
     void run(const RunRow& row) override { add(row); }

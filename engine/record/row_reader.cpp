@@ -64,7 +64,7 @@ void RowReader::readAllButMessages(std::int64_t after, std::int64_t upTo, RunBat
     const auto readAll = [&](auto&... rows) { (read(piece, rows), ...); };
     readAll(batch.states, batch.steps, batch.rounds, batch.epochs, batch.evaluations, batch.notes,
         batch.changes, batch.updates, batch.triggers, batch.contributions, batch.drift,
-        batch.memory, batch.calls);
+        batch.memory, batch.calls, batch.chunkValues);
     readSingleRows(after, upTo, batch);
 }
 

@@ -12,15 +12,16 @@ std::string listText(std::span<const std::int32_t> numbers) {
     return text + ']';
 }
 
-std::vector<std::int32_t> listIn(CheckedRow& row, std::string_view what) {
+std::vector<std::int32_t> listIn(CheckedRow& row, std::string_view what, Limits limits) {
     constexpr std::size_t longest = 1 << 20;
-    constexpr auto most = static_cast<std::uint64_t>(std::numeric_limits<std::int32_t>::max());
+    const auto most = double(std::min<std::int64_t>(limits.most, INT32_MAX));
     const auto json = parsedJsonIfAny(row.text(what, longest));
     if (!json.is_array())
         row.fail(what, "is not a list");
     std::vector<std::int32_t> numbers;
     for (const auto& entry : json) {
-        if (!entry.is_number_unsigned() || entry.get<std::uint64_t>() > most)
+        if (!entry.is_number_integer() || entry.get<double>() < double(limits.least)
+            || entry.get<double>() > most)
             row.fail(what, "has an invalid entry");
         numbers.push_back(entry.get<std::int32_t>());
     }

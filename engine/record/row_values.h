@@ -20,8 +20,8 @@ namespace ringside {
 /// Between the rows of a record and the values of its tables, by the rows' descriptions.
 
 std::string listText(std::span<const std::int32_t>);
-/// Numbers from 0 on, in JSON.
-std::vector<std::int32_t> listIn(CheckedRow&, std::string_view what);
+/// Whole numbers in JSON.
+std::vector<std::int32_t> listIn(CheckedRow&, std::string_view what, Limits);
 
 template <typename Value>
 auto stored(const Value& value) {
@@ -81,7 +81,7 @@ Value valueFrom(CheckedRow& from, const Column<Row, Value>& column, Ranks ranks)
     else if constexpr (std::is_same_v<Value, std::string>)
         return from.text(name, column.domain == Domain::LongText ? longestScenario : longestText);
     else
-        return listIn(from, name);
+        return listIn(from, name, limitsOf(column.domain, ranks));
 }
 
 /// A row from checked columns, in the order of its description. Throws FileError for what no run

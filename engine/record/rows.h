@@ -383,6 +383,6 @@ inline constexpr auto rowTable<CheckpointRow> = RowTable{"checkpoint",
 template <template <typename...> typename Of>
 using OfSequencedRows = Of<MessageEvent, StateEvent, StepEvent, RoundRow, EpochRow, EvaluationRow,
     NoteRow, ChangeEvent, UpdateEvent, TriggerEvent, ContributionEvent, DriftEvent, MemoryEvent,
-    CallEvent, MachineRow, MachineLinkRow, RunRow, CheckpointRow, EndRow>;
+    CallEvent, ChunkValues, MachineRow, MachineLinkRow, RunRow, CheckpointRow, EndRow>;
 
 } // namespace ringside

@@ -19,6 +19,7 @@ public:
     using TraceSink::drift;
     virtual void drift(const DriftEvent& event) = 0;
     virtual void run(const RunRow& row) = 0;
+    virtual void chunkValues(const ChunkValues& row) = 0;
     virtual void round(const RoundRow& row) = 0;
     virtual void epoch(const EpochRow& row) = 0;
     virtual void evaluation(const EvaluationRow& row) = 0;

@@ -87,8 +87,11 @@ void RunJournal::step(const StepEvent& event) {
 }
 
 void RunJournal::add(const RoundBook::Complete& complete) {
-    if (complete.round && m_recorder)
+    if (complete.round && m_recorder) {
+        if (const std::optional<ChunkValues> values = m_chunkValues.take(complete.round->step))
+            m_recorder->chunkValues(*values);
         m_recorder->round(*complete.round);
+    }
     if (complete.round && m_gathered)
         m_gathered->lastRound = complete.round;
     if (complete.round && m_gathered && scriptOf(m_scenario))
@@ -146,6 +149,11 @@ void RunJournal::call(const CallEvent& event) {
     m_calls.add(event);
     if (m_recorder)
         m_recorder->call(event);
+}
+
+void RunJournal::candidates(const CandidateEvent& event) {
+    if (m_recorder)
+        m_chunkValues.add(event);
 }
 
 Remark RunJournal::withWaitCycle(const Remark& remark) const {

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "engine/record/run_sink.h"
+#include "engine/results/chunk_value_book.h"
 #include "engine/results/drift_book.h"
 #include "engine/results/evaluator.h"
 #include "engine/results/result.h"
@@ -40,6 +41,7 @@ public:
     void drift(const DriftPart&) override;
     void memory(const MemoryEvent&) override;
     void call(const CallEvent&) override;
+    void candidates(const CandidateEvent&) override;
     /// A change of which no node tells. It becomes a row when the run has come as far, if it does.
     void plan(const ChangeEvent&);
     /// The run has come to this moment.
@@ -100,6 +102,7 @@ private:
     std::optional<EagerBook> m_eager;
     std::optional<DriftBook> m_drift;
     SnapshotBook m_snapshots;
+    ChunkValueBook m_chunkValues{m_scenario};
     std::optional<Evaluator> m_evaluator;
     std::deque<Evaluator::Result> m_evaluated; ///< that wait for the end of their epoch
     bool m_finished = false;

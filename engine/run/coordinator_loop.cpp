@@ -173,6 +173,7 @@ void Coordinator::record(const TelemetryRow& row) {
         void operator()(const ContributionEvent& event) { journal.contribution(event); }
         void operator()(const MemoryEvent& event) { journal.memory(event); }
         void operator()(const CallEvent& event) { journal.call(event); }
+        void operator()(const CandidateEvent& event) { journal.candidates(event); }
         void operator()(const SnapshotSlice& slice) {
             if (slice.drift)
                 journal.drift({slice.node, slice.step, slice.at, *slice.drift, slice.path,

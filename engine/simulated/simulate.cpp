@@ -2,6 +2,7 @@
 #include "engine/simulated/simulate.h"
 
 #include "engine/node/node.h"
+#include "engine/record/memory_sink.h"
 #include "engine/results/fault_schedule.h"
 #include "engine/results/host.h"
 #include "engine/results/memory_estimate.h"
@@ -62,6 +63,7 @@ public:
     void drift(const DriftPart& part) override { m_journal.drift(part); }
     void memory(const MemoryEvent& event) override { m_journal.memory(event); }
     void call(const CallEvent& event) override { m_journal.call(event); }
+    void candidates(const CandidateEvent& event) override { m_journal.candidates(event); }
     void change(const ChangeEvent& event) override {
         m_journal.change(event);
         if (m_phases)
@@ -140,6 +142,10 @@ RunResult simulate(const Scenario& scenario, const SimulateOptions& options) {
             options.measuredSeconds, options.fork ? options.fork->training : nullptr);
     plan.userCode = options.userCode;
     plan.diagnostics = options.diagnostics;
+    if (options.maxSteps && plan.gradientTarget)
+        plan.gradientTarget
+            = std::min(*plan.gradientTarget, *options.maxSteps * scenario.cluster.workers);
+    plan.steps = std::min(plan.steps, options.maxSteps.value_or(plan.steps));
     requireSimulable(scenario, options, plan);
     const auto train = options.train ? loadData(scenario, Part::Train) : nullptr;
     const auto test = options.train ? loadData(scenario, Part::Test) : nullptr;
@@ -166,11 +172,11 @@ RunResult simulate(const Scenario& scenario, const SimulateOptions& options) {
             = scriptStepCompute(*script, scenario.cluster.gpu.value_or(GpuSettings()));
         result.run.calibrationSource = "counted operations";
     }
-    std::unique_ptr<RunSink> recorder;
+    std::unique_ptr<RunSink> file;
     if (!options.recordPath.empty())
-        recorder
-            = openSimulationRecord(options.recordPath, scenario, result.host, options.comparison);
-    RunJournal journal(scenario, plan, test, recorder.get());
+        file = openSimulationRecord(options.recordPath, scenario, result.host, options.comparison);
+    RunSink* const recorder = file ? file.get() : options.sink;
+    RunJournal journal(scenario, plan, test, recorder);
     if (recorder)
         recorder->run(result.run);
     if (recorder && plan.start)
@@ -243,6 +249,26 @@ RunResult simulate(const Scenario& scenario, const SimulateOptions& options) {
             throw RecordCutShort(recorder->failure(), std::move(result));
     }
     return result;
+}
+
+/// The last step of a run differs from the others, so it simulates a few more and drops them.
+RunBatch simulateFirstSteps(
+    const Scenario& scenario, Step steps, bool train, const std::function<bool()>& keepGoing) {
+    RunBatch rows;
+    MemorySink sink(rows, rows.messages);
+    simulate(scenario,
+        {.train = train,
+            .causes = false,
+            .keepGoing = keepGoing,
+            .sink = &sink,
+            .maxSteps = steps + 2});
+    if (std::ssize(rows.rounds) >= steps + 2) {
+        rows.rounds.pop_back();
+        rows.end.reset();
+        std::erase_if(rows.chunkValues,
+            [&rows](const ChunkValues& row) { return row.step > rows.rounds.back().step; });
+    }
+    return rows;
 }
 
 } // namespace ringside

@@ -11,6 +11,7 @@
 
 namespace ringside {
 
+class RunSink;
 class UserCode;
 
 struct SimulateOptions {
@@ -29,6 +30,9 @@ struct SimulateOptions {
     std::function<void(Step done, const RunRow& run, Time now)> progress; ///< called often
     std::shared_ptr<const UserCode> userCode; ///< required for Python code, which always trains
     StoredComparison comparison{}; ///< for the run file
+    RunSink* sink = nullptr; ///< receives the rows if there is no run file
+    /// Ends the run early. Unlike training.steps, it leaves the learning rate's schedule as it is.
+    std::optional<Step> maxSteps;
 };
 
 /// Throws ScenarioError if only a real run can tell the compute or network times.
@@ -38,6 +42,11 @@ void requireSimulatedTimes(const Scenario&, double measuredSeconds);
 /// when the scenario cannot be simulated, FileError for data and record. Told to stop, it
 /// ends the record as a stopped run and returns what it has.
 RunResult simulate(const Scenario&, const SimulateOptions&);
+
+/// The rows of the first steps of a simulation, in memory. It has at least so many rounds, unless
+/// the run is shorter. Throws as simulate().
+RunBatch simulateFirstSteps(
+    const Scenario&, Step steps, bool train, const std::function<bool()>& keepGoing = {});
 
 /// Thrown by simulate(): the run has come to its end, and its record has not taken all of it.
 class RecordCutShort : public FileError {

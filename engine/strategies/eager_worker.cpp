@@ -114,6 +114,7 @@ Vector EagerWorker::takeSnapshot() {
         event.ages = m_buffer.take(event.round, result.sum);
     else
         std::fill(result.sum.begin(), result.sum.end(), 0.0f);
+    m_replica.reportContribution(event.round, result.sum);
     for (const std::int32_t age : event.ages)
         ++(age == 0 ? m_onTime : m_late);
     if (m_counted)

@@ -4,6 +4,7 @@
 #include "engine/base/hash.h"
 #include "engine/collectives/compression.h"
 #include "engine/scenario/architectures.h"
+#include "engine/scenario/partition/chunk_map.h"
 #include "engine/scenario/partition/memory_footprint.h"
 #include "engine/strategies/snapshot_layout.h"
 
@@ -75,6 +76,8 @@ Replica::Replica(
     if (!m_train)
         return;
     m_computation.emplace(scenario, networkShape(scenario), m_train, node.rank());
+    if (plan.diagnostics && hasChunkValues(scenario))
+        m_probe.emplace(scenario, node.rank());
     m_weights = firstWeights(scenario, plan);
     m_gradient.resize(m_weights.size());
     m_sum.resize(m_weights.size());
@@ -171,11 +174,16 @@ Work Replica::backwardWork(Step step, const ModelUnit& unit, int batch) {
 void Replica::run() {
     if (!m_computation)
         return;
+    const std::size_t finalBefore = m_computation->firstFinal();
     if (m_passes)
-        return m_computation->advance(*m_passes, m_weights, m_gradient);
-    m_computation->computeAll(m_weights, m_gradient);
+        m_computation->advance(*m_passes, m_weights, m_gradient);
+    else
+        m_computation->computeAll(m_weights, m_gradient);
+    if (m_probe)
+        m_probe->read(
+            m_passes ? m_computation->firstFinal() : 0, finalBefore, m_weights, m_gradient);
     // Its time is part of the computation's.
-    if (m_compressor && m_shards.chunks() == 1 && m_computation->isFinite())
+    if (!m_passes && m_compressor && m_shards.chunks() == 1 && m_computation->isFinite())
         m_compressor->compress(m_gradient);
 }
 
@@ -286,6 +294,8 @@ double Replica::rate(Step step) const {
 
 void Replica::report(Step step, double squaredNorm, std::uint64_t fingerprint) {
     const Node::LastCompute& compute = m_node.lastCompute();
+    if (m_probe && !isEager(settings().kind))
+        m_node.trace().candidates(m_probe->event(step, m_weights));
     m_node.trace().step({.node = m_node.rank(),
         .step = step,
         .computeBegin = compute.begin,
@@ -296,6 +306,11 @@ void Replica::report(Step step, double squaredNorm, std::uint64_t fingerprint) {
         .realComputeSeconds = compute.realSeconds,
         .squaredNorm = m_compressor ? m_compressor->squaredNorm() : squaredNorm,
         .squaredRest = m_compressor ? m_compressor->squaredRest() : 0});
+}
+
+void Replica::reportContribution(Step round, std::span<const float> sum) const {
+    if (m_probe)
+        m_node.trace().candidates(m_probe->contribution(round, sum));
 }
 
 void Replica::tell(Step step, int unit, UnitWork work) const {

@@ -7,6 +7,7 @@
 #include "engine/node/node.h"
 #include "engine/scenario/partition/buckets.h"
 #include "engine/scenario/partition/shard_map.h"
+#include "engine/strategies/candidate_probe.h"
 #include "engine/strategies/compressor.h"
 #include "engine/strategies/compute_conditions.h"
 #include "engine/strategies/optimizer.h"
@@ -143,6 +144,8 @@ public:
     /// `squaredNorm` of its gradient, where the run measures drift.
     void report(Step step, double squaredNorm = 0) { report(step, squaredNorm, fingerprint()); }
     void report(Step step, double squaredNorm, std::uint64_t fingerprint);
+    /// Reports the candidate values of what this worker adds to a round of eager-SGD.
+    void reportContribution(Step round, std::span<const float> sum) const;
     /// Tells the trace what this worker begins, or waits for, of a unit. It holds all of them.
     void tell(Step step, int unit, UnitWork work) const;
     bool evaluates(Step step) const { return m_train && m_plan.evaluates(m_scenario, step); }
@@ -181,6 +184,7 @@ private:
     std::int64_t m_parameters;
     std::optional<double> m_statedBytes;
     std::optional<StepGradient> m_computation; ///< only in a run that trains
+    std::optional<CandidateProbe> m_probe;
     std::vector<float> m_weights, m_gradient, m_sum;
     OptimizerState m_optimizer;
     std::vector<Bucket> m_buckets;

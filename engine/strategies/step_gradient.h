@@ -27,6 +27,10 @@ public:
     /// Reads only the weights of the layers that it computes.
     void advance(const Passes&, std::span<const float> weights, std::span<float> gradient);
 
+    /// The gradient is final from this parameter on, after the calls of advance() so far.
+    std::size_t firstFinal() const {
+        return m_firstParameters[std::size_t(m_batch + 1 == m_batches ? m_backwardTo : layers())];
+    }
     float loss() const { return m_loss; }
     /// Whether the loss and the gradient so far are finite.
     bool isFinite() const { return m_finite; }

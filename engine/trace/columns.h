@@ -15,6 +15,7 @@ namespace ringside {
 enum class Domain : std::uint8_t {
     Count, ///< 0 or more; any time
     OrNone, ///< -1 or more
+    Signed, ///< up to a million, with either sign
     Node,
     NodeOrNone,
     Worker,
@@ -82,6 +83,8 @@ constexpr Limits limitsOf(Domain domain, Ranks ranks) {
     switch (domain) {
     case Domain::OrNone:
         return {-1, most};
+    case Domain::Signed:
+        return {-1'000'000, 1'000'000};
     case Domain::Node:
         return {0, ranks.nodes - 1};
     case Domain::NodeOrNone:

@@ -5,6 +5,7 @@
 #include "engine/base/time.h"
 #include "engine/trace/call_event.h"
 #include "engine/trace/changes.h"
+#include "engine/trace/chunk_values.h"
 #include "engine/trace/columns.h"
 #include "engine/trace/eager_events.h"
 #include "engine/trace/message_kinds.h"
@@ -285,6 +286,7 @@ public:
     virtual void drift(const DriftPart&) { }
     virtual void memory(const MemoryEvent&) { }
     virtual void call(const CallEvent&) { }
+    virtual void candidates(const CandidateEvent&) { }
 };
 
 } // namespace ringside

@@ -53,7 +53,7 @@ function dragTime(event) {
 function repeat() { repeating = !repeating; $('repeat').setAttribute('aria-pressed', repeating); }
 function setSpeed(choice) { speed = speeds[choice][0]; $('speed').selectedIndex = choice; drawMoment(); }
 const keys = {
-  ' ': () => play(!playing), k: () => play(!playing), r: repeat, m: nextMoment,
+  ' ': () => play(!playing), k: () => play(!playing), r: repeat, m: nextMoment, v: () => choosePicture(!stages.at(-1).layout.isScene),
   ArrowLeft: event => (event.shiftKey ? stepRound : event.ctrlKey ? stepEpoch : stepStop)(-1),
   ArrowRight: event => (event.shiftKey ? stepRound : event.ctrlKey ? stepEpoch : stepStop)(1),
   PageUp: () => glideToStop(-1), PageDown: () => glideToStop(1),

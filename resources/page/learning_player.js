@@ -3,7 +3,7 @@
 
 /**
  * @typedef {{scenes: SceneData, times: number[], uses: number[][], width: number, height: number, start: number, end: number, still: number,
- *   stops: number[], description: string, keys: string, inks: Record<string, Record<string, string>>}} LearningData
+ *   stops: number[], links: number[][], description: string, keys: string, inks: Record<string, Record<string, string>>}} LearningData
  */
 
 /** Loops one picture on a canvas until that leaves the page. Space or a click pauses it, and the arrow keys step. */
@@ -28,9 +28,17 @@ class LearningPlayer {
     Object.assign(canvas, { title: data.keys, width: data.width, height: data.height });
     canvas.setAttribute('role', 'img');
     canvas.setAttribute('aria-label', data.description);
-    canvas.onclick = () => { this.#playing = !this.#playing; };
+    canvas.onclick = event => this.#click(event);
     canvas.onkeydown = event => this.#press(event);
     requestAnimationFrame(time => this.#tick(time));
+  }
+
+  /** @param {MouseEvent} event */
+  #click({ offsetX, offsetY }) {
+    const { clientWidth, clientHeight } = this.canvas, { width, height, links } = this.#data, scale = Math.min(clientWidth / width, clientHeight / height);
+    const x = (offsetX - clientWidth / 2) / scale + width / 2, y = (offsetY - clientHeight / 2) / scale + height / 2;
+    const link = links.find(([left, top, w, h]) => x >= left && x <= left + w && y >= top && y <= top + h);
+    [this.#playing, this.#now] = link ? [!calm.matches, link[4]] : [!this.#playing, this.#now];
   }
 
   /** @param {KeyboardEvent} event */

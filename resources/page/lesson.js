@@ -227,6 +227,7 @@ function addTries({ controls, tries, chart }, act, showPair) {
     $('show').hidden = false;
     showChart(null);
     if (panel === 'classes') panel = $('show').dataset.panel = 'accuracy'; // it shows only the lesson's own runs
+    if (panel === 'collectives') panel = $('show').dataset.panel = 'stage';
     presentRun(number);
     layOut();
   };

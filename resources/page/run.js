@@ -51,7 +51,7 @@ class Run {
   unpack({ row, number, begin, length }, index) {
     const { times: gaps, uses, clock: [ends, milliseconds, folds], states, titles, sends, stops, opening, keys, cursor } = this.contents[row[3]];
     const seconds = units => units * this.unit, times = running(gaps).map(seconds), clockTimes = [0, ...running(ends).map(i => times[i])];
-    return { run: this, index, number, begin, length, keys, cursor, uses: unpackUses(uses, times), stops: running(stops).map(seconds), opening: seconds(opening),
+    return { run: this, index, number, begin, length, texts: row[7], keys, cursor, uses: unpackUses(uses, times), stops: running(stops).map(seconds), opening: seconds(opening),
       pieces: folds.map((fold, i) => ({ from: clockTimes[i], to: clockTimes[i + 1], seconds: milliseconds[i] / 1000, fold: fold > 0 })),
       states: states.map(([starts, values]) => running(starts).map((start, i) => ({ at: times[start], state: values[i] }))),
       heads: titles.map(([i, word]) => ({ at: times[i], text: this.scenes.word(word) })),

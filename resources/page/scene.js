@@ -27,6 +27,8 @@ const CONTINUES = 1, WRAPS = 2;
 class Scenes {
   #data;
   #columns;
+  /** @type {number[]} the words that differ from step to step, for the step that is read next */
+  stepTexts = [];
 
   /** @param {SceneData} data */
   constructor(data) {
@@ -86,7 +88,9 @@ class Scenes {
    * @param {ShownItem} shown
    */
   #text(word, { done = 0, elapsed = 0 }) {
-    return this.word(word).replace('\x01', String(Math.floor(100 * done + 1e-6))).replace('\x02', () => duration(elapsed));
+    const text = this.word(word);
+    if (text[0] === '\x03') return this.word(this.stepTexts[Number(text.slice(1))] ?? 0);
+    return text.replace('\x01', String(Math.floor(100 * done + 1e-6))).replace('\x02', () => duration(elapsed));
   }
 }
 
@@ -135,7 +139,7 @@ function paintShape(pen, shape) {
   else if (kind === FLAT_LINE || kind === DASHED_LINE) pen.stroke(line(x, y, x + w, y + h), own, size, kind === FLAT_LINE ? '9999' : `${3 * size} ${2 * size}`);
   else if (kind === ARC && shape.arc[1] > 0) pen.fill(arcPath(shape), own);
   else if (kind === POLYGON) pen.fill(shape.polygons.map(points => `M${points.map((value, i) => f((i % 2 ? y + h / 2 : x + w / 2) + value * h / 1000)).join(' ')}z`).join(''), own);
-  else if (kind === IMAGE && pen instanceof CanvasPen) pen.image(shape.text, rect, own, size / 100);
+  else if (kind === IMAGE && shape.text && pen instanceof CanvasPen) pen.image(shape.text, rect, own, size / 100);
 }
 
 /** @param {Shape} shape */

@@ -13,16 +13,21 @@ function prepare(canvas, width, height) {
 }
 
 const edge = 13, side = 6; // around the stage: labels stand on the edges of cards
-/** The layout that suits this width best. */
-function layoutFor({ stage: { layouts } }, width) {
-  const layout = layouts.find(({ body }) => width >= body[2] * 0.82) ?? layouts.at(-1), [x, y, w, h] = layout.body;
+let wantsValues; // undefined until somebody chooses between the network and the table of values
+const hasBothPictures = ({ stage: { layouts } }) => layouts[0].isScene !== layouts.at(-1).isScene;
+function choosePicture(values) { wantsValues = values; layOut(); }
+/** The layout of the chosen picture that suits this width best. */
+function layoutFor(run, width) {
+  const { layouts } = run.stage, isScene = (hasBothPictures(run) ? wantsValues : undefined) ?? layouts[0].isScene, own = layouts.filter(one => one.isScene === isScene);
+  const layout = own.find(({ body }) => width >= body[2] * 0.82) ?? own.at(-1), [x, y, w, h] = layout.body;
   return { ...layout, version: layouts.indexOf(layout), left: x - side, top: y - edge, width: w + 2 * side, height: h + 2 * edge };
 }
 
 class Stage {
   constructor(run, card) {
     const find = name => card.querySelector(name);
-    Object.assign(this, { card, picture: find('.picture'), canvas: find('canvas'), head: find('h2'), badge: find('.badge'), legend: find('.legend') });
+    Object.assign(this, { card, picture: find('.picture'), canvas: find('canvas'), head: find('h2'), badge: find('.badge'), legend: find('.legend'), pictures: find('.pictures') });
+    [...this.pictures.children].forEach((button, i) => { button.onclick = () => choosePicture(i > 0); });
     this.take(run);
   }
   /** From now on it shows this run, in its hue. */
@@ -40,6 +45,8 @@ class Stage {
   layOut() {
     this.width = drawingWidth(this.picture);
     this.layout = layoutFor(this.run, this.width);
+    this.pictures.hidden = !hasBothPictures(this.run);
+    [...this.pictures.children].forEach((button, i) => button.setAttribute('aria-pressed', this.layout.isScene === i > 0));
     this.legendItems = undefined;
     this.drawLegend(this.now());
     // Room for two lines only where a heading needs them, so that nothing jumps while it plays.
@@ -76,6 +83,7 @@ class Stage {
   paint(pen, { round, t, over }) {
     const { scenes, stage, pointed } = this.run;
     colour = this.run.colours;
+    scenes.stepTexts = round.texts;
     scenes.paint(pen, [{ item: stage.ground }, ...shownAt(round.uses, t), ...over ? stage.finished.map(item => ({ item })) : []], this.layout.version);
     if (pointed >= 0) pen.stroke(inset(this.layout.cards[pointed], -10, 8), colour.text, 3, '7 4');
   }
@@ -102,6 +110,7 @@ class Stage {
   /** What is seen, in sentences. */
   told() {
     const { round, t, over } = this.now(), shown = over ? [] : shownAt(round.uses, t).reverse();
+    this.run.scenes.stepTexts = round.texts;
     return [this.title(round, t, over) + '.', ...shown.map(item => this.run.scenes.description(item)).filter(Boolean)];
   }
 }

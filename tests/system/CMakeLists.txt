@@ -62,7 +62,7 @@ ringside_test_without_avx512(cli_machines)
 foreach(name architectures panel_exports transformers)
   ringside_python_test(${name} LABELS quick)
 endforeach()
-foreach(name real_clusters time_bounds every_setting local_steps learning_results shared_data figures import lms_grading output_paths shaped_links
+foreach(name real_clusters time_bounds every_setting local_steps chunk_values learning_results shared_data figures import lms_grading output_paths shaped_links
     shaped_sweeps results paper_charts first_steps saved_answer figure_overrides stored_tables times_follow_work)
   ringside_python_test(${name})
 endforeach()

@@ -49,9 +49,9 @@ LearningView::LearningView(QWidget* parent)
     setAccessibleName(tr("Learning"));
     setToolTip(tr("Space or a click pauses, and the arrow keys step"));
     PaintedAccessible::install(this, {.role = QAccessible::Graphic, .description = [this] {
-                                          return m_picture.picture ? m_picture.title()
+                                          return !m_picture.isEmpty() ? m_picture.title()
                                                   + QStringLiteral(". ") + m_picture.description()
-                                                                   : m_emptyText;
+                                                                      : m_emptyText;
                                       }});
     m_timer.setInterval(frameMs);
     m_timer.callOnTimeout(this, [this] {
@@ -66,9 +66,9 @@ void LearningView::setPicture(const NamedPicture& picture, const QString& emptyT
     if (std::exchange(m_picture, picture) == picture)
         return;
     m_sceneSize = size();
-    m_scene = picture.picture ? learningScene(picture, m_sceneSize) : LearningScene();
+    m_scene = picture.isEmpty() ? LearningScene() : learningScene(picture, m_sceneSize);
     setPlaying(!m_isMotionReduced);
-    showMoment(m_isPlaying || !picture.picture ? m_scene.start : m_scene.slides.back());
+    showMoment(m_isPlaying || picture.isEmpty() ? m_scene.start : m_scene.slides.back());
 }
 
 void LearningView::setTheme(const Theme& theme) {
@@ -79,7 +79,7 @@ void LearningView::setTheme(const Theme& theme) {
 void LearningView::setPlaying(bool playing) {
     m_isPlaying = playing;
     m_sinceTick.start();
-    playing&& m_picture.picture ? m_timer.start() : m_timer.stop();
+    playing && !m_picture.isEmpty() ? m_timer.start() : m_timer.stop();
 }
 
 void LearningView::showMoment(Time moment) {
@@ -100,7 +100,7 @@ void LearningView::step(int direction) {
 }
 
 void LearningView::paint(QPainter& painter, const QRectF& area) const {
-    if (!m_picture.picture) {
+    if (m_picture.isEmpty()) {
         painter.setPen(m_theme.secondary);
         return painter.drawText(area, Qt::AlignCenter | Qt::TextWordWrap, m_emptyText);
     }
@@ -112,6 +112,23 @@ void LearningView::paint(QPainter& painter, const QRectF& area) const {
 void LearningView::paintEvent(QPaintEvent*) {
     QPainter painter(this);
     paint(painter, rect());
+}
+
+void LearningView::mousePressEvent(QMouseEvent* event) {
+    if (m_picture.isEmpty())
+        return;
+    if (std::exchange(m_sceneSize, size()) != size())
+        m_scene = learningScene(m_picture, m_sceneSize);
+    const QRectF& drawn = m_scene.scene.area;
+    const QPointF point = drawn.center()
+        + (event->position() - QRectF(rect()).center())
+            / std::min(width() / drawn.width(), height() / drawn.height());
+    for (const auto& [box, time] : m_scene.links)
+        if (box.contains(point)) {
+            setPlaying(!m_isMotionReduced);
+            return showMoment(time);
+        }
+    togglePlaying();
 }
 
 bool LearningView::event(QEvent* event) {

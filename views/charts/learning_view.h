@@ -38,7 +38,7 @@ protected:
     bool event(QEvent*) override;
     void paintEvent(QPaintEvent*) override;
     void keyPressEvent(QKeyEvent*) override;
-    void mousePressEvent(QMouseEvent*) override { togglePlaying(); }
+    void mousePressEvent(QMouseEvent*) override;
     void showEvent(QShowEvent*) override { setPlaying(m_isPlaying); }
     void hideEvent(QHideEvent*) override { m_timer.stop(); }
 

@@ -15,6 +15,7 @@ namespace ringside {
 VariantLane::VariantLane(QWidget* parent)
     : QWidget(parent)
     , m_animation(new StageView) {
+    m_animation->offerPictures();
     m_animation->setAsking(false);
     m_animation->setMinimumSize(200, 170);
     auto* column = new QVBoxLayout(this);

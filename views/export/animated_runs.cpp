@@ -49,10 +49,11 @@ void readAnimatedRun(AnimatedRun& run, const SceneContext& context) {
 
 /// The file of a run in progress has no baseline yet.
 SceneContext contextOfRun(const AnimatedRun& run) {
-    if (!run.answer || !supports(run.answer->answer.own.scenario, Capability::GpuCosts))
+    if (!run.answer)
         return sceneContextOf(readBaseline(run.file));
     const SetupAnswer& answer = run.answer->answer;
-    return {answer.own.scenario,
+    return {supports(answer.own.scenario, Capability::GpuCosts) ? std::optional(answer.own.scenario)
+                                                                : std::nullopt,
         answer.baseline ? std::optional(answer.baseline->scenario) : std::nullopt};
 }
 
@@ -139,8 +140,10 @@ std::shared_ptr<const PresentedLook> lookOf(
     const AnimatedRun& last = runs.back();
     if (!style.presented || !last.result)
         return nullptr;
+    SceneContext context = last.annotator->context();
+    context.picture = style.picture;
     return std::make_shared<const PresentedLook>(last.result, style.pixels, style.dark,
-        runs.size() > 1, pictureShare(last.scenario, last.annotator->context()));
+        runs.size() > 1, pictureShare(last.scenario, context));
 }
 
 StageAnimation animationOf(const std::vector<AnimatedRun>& runs, const AnimationStyle& style,

@@ -9,6 +9,7 @@
 #include "engine/words/number_text.h"
 #include "views/export/presented_look.h"
 #include "views/playback/lens_player.h"
+#include "views/portable/moment/simulated_steps.h"
 #include "views/portable/moment/stage_words.h"
 #include "views/portable/moment/stops.h"
 #include "views/portable/scene/scene.h"
@@ -47,9 +48,14 @@ StageAnimation::StageAnimation(const Scenario& scenario, std::vector<RoundSlice>
     , m_name(name.isEmpty() ? architectureName(scenario) : name)
     , m_phases(scenario, annotator->changes())
     , m_annotator(std::move(annotator))
+    , m_context(m_annotator->context())
     , m_style(style)
     , m_font(QGuiApplication::font()) {
     std::erase_if(rounds, [](const RoundSlice& slice) { return slice.empty(); });
+    m_context.picture = style.picture;
+    if (!rounds.empty())
+        m_context = withSimulatedSteps(
+            m_context, scenario, m_annotator->values(), rounds.back().round.step + 1, 1e11);
     if (style.timeline && !rounds.empty())
         m_timeline = std::make_shared<TimelinePicture>(scenario, rounds, m_annotator->changes());
     for (RoundSlice& slice : rounds)
@@ -372,7 +378,7 @@ void StageAnimation::paintPanel(QPainter& painter, qsizetype number, QSizeF size
         = titleLines > 0 ? paintTitle(painter, number, area.width(), titleLines) : 0;
     const double timelineHeight
         = m_timeline ? std::min(m_timeline->preferredHeight(), 0.3 * area.height()) : 0;
-    SceneContext context = m_annotator->context();
+    SceneContext context = m_context;
     if (look) {
         context.baselineStep = look->baselineStep();
         context.reason = look->reason();

@@ -32,6 +32,7 @@ struct AnimationStyle {
     bool stopsOnly = false; ///< one frame per stop, for slides
     bool timeline = false; ///< below the animation
     bool presented = false; ///< like the presented Run or Compare tab; see PresentedLook
+    Picture picture = Picture::Automatic;
 };
 
 /// Rounds of a run as a row of pictures of the stage, on the clock of the playback: the same slow
@@ -105,6 +106,7 @@ private:
     PhaseList m_phases;
     Time m_offset; ///< of a run beside another: its time minus the other's
     std::shared_ptr<const FrameAnnotator> m_annotator;
+    SceneContext m_context; ///< the annotator's, with the picture and its simulated steps
     AnimationStyle m_style;
     QFont m_font;
     QString m_headline;

@@ -12,6 +12,7 @@
 #include <QLabel>
 #include <QLocale>
 #include <QSpinBox>
+#include <algorithm>
 
 namespace ringside {
 
@@ -70,6 +71,8 @@ void VideoExportForm::setRuns(const std::vector<DisplayedRun>& runs) {
     m_presentedLook.reset();
     ++m_generation;
     const DisplayedRun& run = runs.front();
+    m_picture->setEnabled(std::ranges::any_of(
+        runs, [](const DisplayedRun& one) { return hasBothPictures(one.scenario, {}); }));
     for (QSpinBox* end : {m_from, m_to}) {
         const QSignalBlocker quiet(end);
         end->setRange(int(run.firstStep) + 1, int(run.lastStep) + 1);
@@ -112,6 +115,10 @@ void VideoExportForm::makeForm(const AnimationStyle& initial) {
     m_look->setCurrentIndex(initial.dark ? 1 : 0);
     form->addRow(tr("Si&ze"), m_size);
     form->addRow(tr("Sty&le"), m_look);
+    m_picture = new QComboBox(this);
+    m_picture->addItems({tr("Network"), tr("Values"), tr("Values, if they have numbers")});
+    m_picture->setCurrentIndex(int(initial.picture));
+    form->addRow(tr("Pi&cture"), m_picture);
     m_timeline = new QCheckBox(tr("&Include the timeline"), this);
     form->addRow(m_timeline);
     connect(m_timeline, &QCheckBox::toggled, this, &VideoExportForm::prepare);
@@ -125,8 +132,8 @@ void VideoExportForm::makeForm(const AnimationStyle& initial) {
         prepare();
     };
     connect(m_presented, &QCheckBox::toggled, this, restyle);
-    connect(m_size, &QComboBox::currentIndexChanged, this, restyle);
-    connect(m_look, &QComboBox::currentIndexChanged, this, restyle);
+    for (QComboBox* list : {m_size, m_look, m_picture})
+        connect(list, &QComboBox::currentIndexChanged, this, restyle);
 }
 
 AnimationStyle VideoExportForm::videoStyle() const {
@@ -137,6 +144,7 @@ AnimationStyle VideoExportForm::videoStyle() const {
     style.stopsOnly = m_slides;
     style.timeline = m_timeline->isChecked();
     style.presented = m_presented->isChecked();
+    style.picture = Picture(m_picture->currentIndex());
     return style;
 }
 

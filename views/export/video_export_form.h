@@ -64,6 +64,7 @@ private:
     std::shared_ptr<const PresentedLook> m_presentedLook; ///< null while it is out of date
     QImage m_frame;
     QCheckBox* m_presented = nullptr;
+    QComboBox* m_picture = nullptr;
     QCheckBox* m_timeline = nullptr;
     QLabel* m_preview = nullptr;
     QSpinBox* m_from = nullptr;

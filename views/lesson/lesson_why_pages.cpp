@@ -133,9 +133,9 @@ void LessonWindow::addControls() {
 /// The panel in which a try is shown. The act's selection in it may not exist in another run.
 Place LessonWindow::triedPicture() const {
     const Place picture = lesson()->picture(place().act(), place().isAnswered());
-    return {.panel = picture.panel.empty() ? "stage"
-            : picture.panel == "classes"   ? "accuracy" // it shows only the lesson's own runs
-                                           : picture.panel};
+    return {.panel = picture.panel.empty() || picture.panel == "collectives" ? "stage"
+            : picture.panel == "classes" ? "accuracy" // it shows only the lesson's own runs
+                                         : picture.panel};
 }
 
 void LessonWindow::showTries() {

@@ -82,6 +82,7 @@ RunPanels::RunPanels(const SessionPaths& paths, QWidget* parent)
         std::initializer_list<QWidget*>{m_stage, m_timeline, m_contributions, m_chart, m_learning})
         m_pages->addWidget(page);
     connect(m_learning, &LearningView::moved, this, &RunPanels::moved);
+    m_stage->offerPictures();
     m_stage->setAsking(false); // runs begin by themselves here
     m_facts->setContentsMargins(16, 2, 16, 2);
     m_facts->setWordWrap(true);
@@ -149,12 +150,12 @@ void RunPanels::hideEvent(QHideEvent*) {
 }
 
 void RunPanels::togglePlaying() {
-    m_learning->picture().picture ? m_learning->togglePlaying() : m_run.player()->togglePlaying();
+    m_learning->picture().isEmpty() ? m_run.player()->togglePlaying() : m_learning->togglePlaying();
 }
 
 void RunPanels::step(int direction) {
-    m_learning->picture().picture ? m_learning->step(direction)
-                                  : m_run.navigator()->step(Stride::Stop, direction);
+    m_learning->picture().isEmpty() ? m_run.navigator()->step(Stride::Stop, direction)
+                                    : m_learning->step(direction);
 }
 
 void RunPanels::connectSession() {
@@ -250,8 +251,10 @@ void RunPanels::refresh() {
 
 void RunPanels::look(const Place& place, const QString& record) {
     m_stage->setContext({});
-    // Only a lesson has the picture of classes.
-    choosePanel(QString::fromStdString(place.panel == classesChartId ? "accuracy" : place.panel));
+    // Only a lesson has the pictures of classes and of collectives.
+    choosePanel(QString::fromStdString(place.panel == classesChartId ? "accuracy"
+            : place.panel == "collectives"                           ? "stage"
+                                                                     : place.panel));
     m_wanted = place;
     if (isRunning())
         m_then = [this, record] { openRecord(record); };
@@ -262,7 +265,7 @@ void RunPanels::look(const Place& place, const QString& record) {
 void RunPanels::lookInLesson(const Place& place, PreparedLesson& lesson) {
     look(place, lesson.record(place.run));
     m_stage->setContext({.hidesResults = lesson.hidesResults(place.run)});
-    if (const NamedPicture picture = lesson.classesOf(place); picture.picture) {
+    if (const NamedPicture picture = lesson.pictureOf(place); !picture.isEmpty()) {
         m_pages->setCurrentWidget(m_learning);
         m_learning->setPicture(picture);
         m_controls->hide();

@@ -25,7 +25,8 @@ using Json = nlohmann::json;
 /// For previews without scripts: what the lesson shows first.
 std::string stillOf(PreparedLesson& lesson) {
     const std::string record = lesson.record(lesson.lesson().runs.front().name).toStdString();
-    return pageStill(readPageRun(record, [] { return true; }));
+    return pageStill(
+        readPageRun(record, [] { return true; }, false, {.picture = Picture::Automatic}));
 }
 
 /// The metadata holds the run's scenario, and the name of a temporary file.

@@ -4,6 +4,7 @@
 #include "engine/record/round_reader.h"
 #include "engine/words/catalog_words.h"
 #include "views/portable/moment/lens_clock.h"
+#include "views/portable/moment/simulated_steps.h"
 #include "views/portable/page/page_text.h"
 #include "views/stage/stage_painter.h"
 
@@ -27,7 +28,9 @@ QImage paintedFrames(const PageRun& run, const RoundSlice& slice) {
     const SliceIndex index(slice, run.scenario());
     const LensClock clock(slice);
     StagePainter stage(run.scenario(), Theme::light(), QGuiApplication::font(),
-        {QPointF(), stillSize}, false, run.annotator.context());
+        {QPointF(), stillSize}, false,
+        withSimulatedSteps(
+            run.annotator.context(), run.scenario(), run.annotator.values(), slice.round.step + 1));
     stage.setStep(run.scenario(), slice, index, run.annotator);
     QImage image(
         stillFrames * stillSize.width(), stillSize.height(), QImage::Format_ARGB32_Premultiplied);

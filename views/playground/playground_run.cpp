@@ -67,6 +67,7 @@ PageRequest animatedSteps(const Scenario& scenario, const PlaygroundRunOptions& 
                                                           : Step(std::clamp(affordable, 2.0, 60.0));
     PageRequest request;
     request.mostRounds = std::size_t(count);
+    request.maxOperations = 1e9; // about 120 steps of the first example
     if (count <= consecutive || options.firstStepsOnly)
         request.rounds = {0, count - 1};
     for (Step step = 1; step < consecutive; step += 3) // a bookmark keeps its neighbours
@@ -223,7 +224,7 @@ std::string playgroundRun(const Scenario& scenario, const PlaygroundRunOptions& 
         return jsonText(Json{{"time", timeJson(result, scenario, options.effort)}});
     }
     const RunResult result = simulate(shortened, simulation);
-    SceneContext context;
+    SceneContext context{.picture = Picture::Automatic};
     if (options.setup && options.setup->baseline)
         context.baseline = options.setup->baseline->scenario;
     PageRun run = readPageRun(simulation.recordPath, [] { return true; }, false, context);

@@ -67,10 +67,10 @@ void StagePainter::showNetwork(const Scenario& scenario) {
 void StagePainter::setStep(const Scenario& scenario, const RoundSlice& slice,
     const SliceIndex& index, const FrameAnnotator& annotator) {
     if (m_scene)
-        m_scene = slice.empty()
-            ? m_layout.scene
-            : std::make_shared<const StageScene>(
-                  sceneOf({scenario, slice, index, m_context}, m_scene->area, m_scene->textSize));
+        m_scene = slice.empty() ? m_layout.scene
+                                : std::make_shared<const StageScene>(
+                                      sceneOf({scenario, slice, index, m_context, &annotator},
+                                          m_scene->area, m_scene->textSize));
     if (m_keyFollowsStep)
         m_key
             = stageKey(scenario, m_layout, absentFromStep(slice, index, annotator, m_scene.get()));

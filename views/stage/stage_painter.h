@@ -33,6 +33,10 @@ public:
     void showNetwork(const Scenario&);
     /// The step that the frames belong to. Without one, a scene is drawn at rest.
     void setStep(const Scenario&, const RoundSlice&, const SliceIndex&, const FrameAnnotator&);
+    /// Takes further simulated steps, for the next setStep(). The layout must stay the same.
+    void setContext(const SceneContext& context) { m_context = context; }
+    /// The numbers of the step's scene, for screen readers.
+    QString description() const { return m_scene ? m_scene->description : QString(); }
     /// Where the frame's messages are drawn.
     std::vector<PlacedMark> marksOf(const StageFrame&) const;
     /// Leaves out the key of contributions, and their marks apart from the cross for a skipped one.

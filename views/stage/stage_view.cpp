@@ -11,6 +11,7 @@
 #include "views/portable/moment/python_presenter.h"
 #include "views/portable/moment/stage_words.h"
 #include "views/portable/scene/scenes.h"
+#include "views/stage/picture_switch.h"
 #include "views/stage/stage_accessible.h"
 #include "views/widgets/panel_scale.h"
 #include "views/words/glossary.h"
@@ -81,17 +82,31 @@ void StageView::setScenario(const Scenario& scenario) {
     m_unfinished.reset();
     m_annotator.setChanges({});
     m_annotator.setMachines({});
-    m_annotator.setContext(scenario, m_context);
+    m_annotator.setContext(scenario, context());
     showIdle();
     if (!same)
         rebuild();
 }
 
-void StageView::setContext(const SceneContext& context) {
-    if (context == m_context)
+void StageView::offerPictures() {
+    m_switch = new PictureSwitch(this);
+    connect(&PictureChoice::instance(), &PictureChoice::changed, this,
+        [this] { setContext(context()); });
+    connect(&m_simulator, &StepSimulator::changed, this, [this] {
+        m_sceneIsStale = true;
+        update();
+    });
+    setContext(context());
+}
+
+void StageView::setContext(const SceneContext& given) {
+    SceneContext next = given;
+    next.hasLostWorkers = context().hasLostWorkers;
+    if (m_switch)
+        next.picture = PictureChoice::instance().picture();
+    if (next == context())
         return;
-    m_context = context;
-    m_annotator.setContext(m_scenario, context);
+    m_annotator.setContext(m_scenario, next);
     if (m_plane == Plane::Idle && !m_unfinished)
         showIdle();
     else
@@ -104,7 +119,7 @@ void StageView::showIdle() {
     m_sceneIsStale = true;
     clearCaption();
     m_frame = idleFrame(m_scenario);
-    const bool isOutOfMemory = showsOutOfMemory(m_scenario, m_context);
+    const bool isOutOfMemory = showsOutOfMemory(m_scenario, context());
     if (isOutOfMemory)
         m_frame = m_annotator.annotatedLive(m_frame);
     if (!m_asks || isOutOfMemory)
@@ -221,13 +236,13 @@ void StageView::setMarksContributions(bool marks) {
 
 /// A scene needs a complete step, which a stalled run lacks.
 bool StageView::needsNetwork() const {
-    return (m_plane == Plane::Live || (m_unfinished && hasScene(m_scenario, m_context)))
-        && !showsOutOfMemory(m_scenario, m_context);
+    return (m_plane == Plane::Live || (m_unfinished && hasScene(m_scenario, context())))
+        && !showsOutOfMemory(m_scenario, context());
 }
 
 void StageView::rebuild() {
     m_painter = std::make_unique<StagePainter>(
-        m_scenario, m_theme, font(), QRectF(rect()), false, m_context);
+        m_scenario, m_theme, font(), QRectF(rect()), false, context());
     m_painterFont = font();
     m_showsNetwork = needsNetwork();
     if (m_showsNetwork)
@@ -235,19 +250,34 @@ void StageView::rebuild() {
     m_sceneIsStale = true;
     if (!m_marksContributions)
         m_painter->omitContributions();
-    m_painter->reserveCorner(enlargeButtonWidth(*this));
+    m_hadLostWorkers = context().hasLostWorkers;
+    placeSwitch();
     m_cards.clear();
     m_ground = {};
     update();
 }
 
+void StageView::placeSwitch() {
+    const int corner = enlargeButtonWidth(*this);
+    const bool offers = m_switch && hasBothPictures(m_scenario, context()) && !m_showsNetwork;
+    m_painter->reserveCorner(corner + (offers ? m_switch->sizeHint().width() + 6 : 0));
+    if (!m_switch)
+        return;
+    m_switch->setShowsValues(showsValues(m_scenario, context()));
+    m_switch->resize(m_switch->sizeHint());
+    m_switch->move(width() - corner - m_switch->width(),
+        int(m_painter->layout().header.center().y()) - m_switch->height() / 2);
+    m_switch->setVisible(offers);
+}
+
 void StageView::giveStepTo(StagePainter& stage) const {
+    stage.setContext(m_simulator.completed(context()));
     static const RoundSlice none;
     stage.setStep(m_scenario, m_plane == Plane::Lens ? *m_slice : none, m_index, m_annotator);
 }
 
 void StageView::paint(QPainter& painter, const QRectF& area, bool plain) const {
-    StagePainter stage(m_scenario, m_theme, font(), area, plain, m_context);
+    StagePainter stage(m_scenario, m_theme, font(), area, plain, context());
     if (needsNetwork())
         stage.showNetwork(m_scenario);
     giveStepTo(stage);
@@ -258,7 +288,7 @@ void StageView::paint(QPainter& painter, const QRectF& area, bool plain) const {
 }
 
 void StageView::paintEvent(QPaintEvent*) {
-    if (!m_painter)
+    if (!m_painter || m_hadLostWorkers != context().hasLostWorkers)
         rebuild();
     if (const double ratio = devicePixelRatioF();
         m_ground.isNull() || m_ground.devicePixelRatio() != ratio) {
@@ -269,8 +299,13 @@ void StageView::paintEvent(QPaintEvent*) {
         QPainter ground(&m_ground);
         m_painter->paintGround(ground);
     }
-    if (std::exchange(m_sceneIsStale, false))
+    if (std::exchange(m_sceneIsStale, false)) {
+        if (m_switch && m_plane == Plane::Lens)
+            m_simulator.request(
+                wantedSimulations(m_initialScenario, m_annotator.values(), context()),
+                m_slice->round.step);
         giveStepTo(*m_painter);
+    }
     QPainter painter(this);
     painter.drawPixmap(0, 0, m_ground);
     m_painter->paintMoment(painter, m_frame, m_caption, &m_cards);
@@ -405,8 +440,9 @@ bool StageView::event(QEvent* event) {
 
 QString StageView::description() const {
     const QString words = stageInWords(m_frame, m_scenario);
-    return showsMemory(m_scenario, m_context) ? memoryInWords(m_scenario, m_context) + u' ' + words
-                                              : words;
+    return showsMemory(m_scenario, context())
+        ? memoryInWords(m_scenario, context()) + u' ' + words
+        : (words + u' ' + (m_painter ? m_painter->description() : QString())).trimmed();
 }
 
 } // namespace ringside

@@ -7,6 +7,7 @@
 #include "views/portable/moment/live_state.h"
 #include "views/session/selection.h"
 #include "views/stage/stage_painter.h"
+#include "views/stage/step_simulator.h"
 #include "views/widgets/telling_widget.h"
 
 #include <QMetaType>
@@ -20,6 +21,7 @@ namespace ringside {
 
 class LatestCalls;
 class LensPlayer;
+class PictureSwitch;
 class RunNavigator;
 
 /// The animation: the scenario's nodes and links, and either the run as it is now (live plane) or
@@ -39,6 +41,10 @@ public:
     void setScenario(const Scenario&);
     /// It lasts until another one is set.
     void setContext(const SceneContext&);
+    /// From now on it has the buttons Network and Values, and follows PictureChoice.
+    void offerPictures();
+    /// The one that was set, with the chosen picture.
+    const SceneContext& context() const { return m_annotator.context(); }
     /// Before the first run: the topology at rest and what Run will do.
     void showIdle();
     /// Whether it asks for Run while there is nothing to show.
@@ -120,6 +126,7 @@ private:
     enum class Plane { Idle, Live, Lens, Stopped };
     void rebuild();
     bool needsNetwork() const;
+    void placeSwitch();
     void giveStepTo(StagePainter&) const;
     void updateFrame(Time moment);
     /// Reuses the index of `player`, if there is one.
@@ -136,7 +143,8 @@ private:
     std::vector<ChangeEvent> m_settingChanges; ///< by time
     std::size_t m_appliedChanges = 0;
     Scenario m_scenario; ///< with that many of them
-    SceneContext m_context;
+    PictureSwitch* m_switch = nullptr;
+    StepSimulator m_simulator;
     bool m_starting = false, m_isPreview = false;
     bool m_asks = true;
     bool m_marksContributions = true;
@@ -150,7 +158,7 @@ private:
     StageCaption m_caption;
     std::unique_ptr<StagePainter> m_painter;
     QFont m_painterFont;
-    bool m_showsNetwork = false;
+    bool m_showsNetwork = false, m_hadLostWorkers = false;
     bool m_sceneIsStale = true;
     QPixmap m_ground;
     CardPictures m_cards;

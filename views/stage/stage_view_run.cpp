@@ -92,11 +92,16 @@ void StageView::setMachines(const std::vector<MachineRow>& machines) {
 }
 
 void StageView::beginRun(const Scenario& scenario) {
-    m_annotator = FrameAnnotator(scenario, m_context);
+    m_annotator = FrameAnnotator(scenario, context());
 }
 
 void StageView::addRows(const RunBatch& batch) {
     m_annotator.add(batch);
+    const auto isShown = [this](const ChunkValues& row) { return row.step == m_slice->round.step; };
+    if (batch.run || std::ranges::any_of(batch.chunkValues, isShown)) { // the slice came first
+        m_sceneIsStale = true;
+        update();
+    }
     if (!batch.updates.empty() && m_plane == Plane::Lens) { // the ages of its gradients
         updateFrame(m_frame.at);
         update();

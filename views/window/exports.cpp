@@ -12,6 +12,7 @@
 #include "views/portable/moment/contribution_rows.h"
 #include "views/portable/moment/stage_words.h"
 #include "views/portable/page/page_text.h"
+#include "views/stage/picture_switch.h"
 #include "views/widgets/background.h"
 
 #include <QJsonDocument>
@@ -279,7 +280,8 @@ ExportForm* Exports::createForm(ExportKind kind, WritingBox& box) {
         {.speed = m_bench.tabs->current() == Tab::Run ? m_bench.player->speed() : 1,
             .dark = m_bench.appearance.theme().dark,
             .stopsOnly = kind == ExportKind::Slides,
-            .presented = true});
+            .presented = true,
+            .picture = PictureChoice::instance().picture()});
 }
 
 ExportForm* Exports::createChartForm(WritingBox& box) {

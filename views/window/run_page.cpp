@@ -9,6 +9,7 @@
 #include "views/code/source_panel.h"
 #include "views/playback/lens_player.h"
 #include "views/playback/playback_bar.h"
+#include "views/stage/picture_switch.h"
 #include "views/stage/stage_view.h"
 #include "views/timeline/timeline_view.h"
 #include "views/widgets/enlarge_area.h"
@@ -192,10 +193,11 @@ void RunPage::placePlayback() {
 void RunPage::showPair() {
     const SetupAnswer& answer = m_bench.results.answer();
     const Scenario& scenario = m_bench.session.scenario();
-    SceneContext context;
+    SceneContext context{.picture = PictureChoice::instance().picture()};
     if (supports(scenario, Capability::GpuCosts))
-        context
-            = {scenario, answer.baseline ? std::optional(answer.baseline->scenario) : std::nullopt};
+        context.setup = scenario;
+    if (answer.baseline)
+        context.baseline = answer.baseline->scenario;
     context.baselineStep = m_workers->baselineStep();
     context.reason = answer.mainReason();
     m_animation->setContext(context);
@@ -256,6 +258,7 @@ void RunPage::arrange() {
 
 void RunPage::connectViews() {
     m_animation->follow(m_bench.navigator);
+    m_animation->offerPictures();
     m_animation->setShowsScale(false);
     m_animation->setSelection(&m_bench.selection);
     m_timeline->setSelection(&m_bench.selection);
@@ -267,6 +270,7 @@ void RunPage::connectViews() {
     connect(baselines, &BaselineButton::chosen, &m_bench.setup, &SetupEdits::setBaseline);
     connect(m_status->headline(), &Headline::offerAccepted, &m_bench.setup, &SetupEdits::accept);
     connect(&m_bench.results, &RunResults::changed, this, &RunPage::showPair);
+    connect(&PictureChoice::instance(), &PictureChoice::changed, this, &RunPage::showPair);
     connect(m_workers, &WorkerPanel::barsChanged, this, &RunPage::showPair);
     connect(m_status, &StatusStrip::priceWanted, this, &RunPage::togglePrice);
     connect(&m_bench.results, &RunResults::changed, this, &RunPage::followPrice);
@@ -304,6 +308,13 @@ void RunPage::addCommands(QMenu* menu) {
                 togglePrice();
             })
         ->setShortcut(Qt::Key_F8);
+    m_bench.menus.unlisted
+        ->addAction(tr("Network or values"), this,
+            [this] {
+                const bool values = showsValues(m_bench.session.scenario(), m_animation->context());
+                PictureChoice::instance().choose(values ? Picture::Network : Picture::Values);
+            })
+        ->setShortcut(Qt::Key_F4);
     menu->addMenu(m_charts->chooser());
     QMenu* panels = menu->addMenu(tr("&Panels"));
     const std::pair<QString, QString> optional[]{

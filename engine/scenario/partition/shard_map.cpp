@@ -11,12 +11,6 @@ namespace {
 
 using Range = Parcel::Range;
 
-Range evenRange(Range whole, int index, int parts) {
-    const std::int64_t base = whole.count / parts, longer = whole.count % parts;
-    return {whole.first + index * base + std::min<std::int64_t>(index, longer),
-        base + (index < longer ? 1 : 0)};
-}
-
 /// Weight matrices in layer order, then biases.
 std::vector<Range> variables(const std::vector<int>& widths) {
     std::vector<Range> matrices, biases;
@@ -60,6 +54,12 @@ std::vector<Range> cut(std::span<const Range> ranges, Range within) {
 }
 
 } // namespace
+
+Parcel::Range evenRange(Parcel::Range whole, int index, int parts) {
+    const std::int64_t base = whole.count / parts, longer = whole.count % parts;
+    return {whole.first + index * base + std::min<std::int64_t>(index, longer),
+        base + (index < longer ? 1 : 0)};
+}
 
 int variableCount(const Scenario& scenario) {
     return 2 * (static_cast<int>(scenario.model.layers.size()) - 1);

@@ -61,6 +61,9 @@ private:
         m_variables; ///< by server, unless the placement is even
 };
 
+/// One of `parts` contiguous shares, of which the first are one parameter longer.
+Parcel::Range evenRange(Parcel::Range whole, int index, int parts);
+
 /// Number of weight matrices and biases.
 int variableCount(const Scenario&);
 

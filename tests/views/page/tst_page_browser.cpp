@@ -35,6 +35,7 @@ struct Window {
         for (bool more = true; more;) {
             const RunBatch batch = reader.read();
             stage.addRows(batch);
+            annotator.add(batch);
             changes.insert(changes.end(), batch.changes.begin(), batch.changes.end());
             count += batch.rounds.size();
             more = batch.more;
@@ -55,24 +56,27 @@ struct Window {
     RoundReader rounds;
     RoundSlice slice;
     StageView stage;
+    FrameAnnotator annotator{reader.scenario()};
     std::size_t count = 0;
 };
 
 /// The title, the descriptions and the shapes of step %1 at time %2, in layout %3.
 const QString shownOnPage = QStringLiteral(
     "(({ runs: [run], stages, shownAt }) => { const round = run.roundAt(%1), t = %2;"
-    " const items = shownAt(round.uses, t);"
+    " const items = shownAt(round.uses, t); run.scenes.stepTexts = round.texts;"
     " return { head: stages[0].title(round, t, false),"
     " said: items.map(item => run.scenes.description(item)),"
     " shapes: items.flatMap(item => run.scenes.shapes(item, %3)) }; })(ringside)");
 
 /// What the GUI paints of a frame, apart from its links.
-std::vector<SceneShape> shapesInWindow(
-    const Window& window, const Scenario& scenario, const StageLayout& layout) {
+std::vector<SceneShape> shapesInWindow(const Window& window, const Scenario& scenario,
+    const QSizeF& size, const SceneContext& context) {
+    const StageLayout layout = layoutStage(scenario, {QPointF(), size}, 1, false, context);
     const StageFrame& frame = window.stage.frame();
     StageScene scene;
     if (layout.scene)
-        scene = sceneOf({scenario, window.slice, SliceIndex(window.slice, scenario), {}},
+        scene = sceneOf({scenario, window.slice, SliceIndex(window.slice, scenario), context,
+                            &window.annotator},
             layout.scene->area, layout.scene->textSize);
     else
         for (const PlacedMark& mark : placeMarks(frame, layout))
@@ -137,7 +141,22 @@ class TestPageBrowser : public QObject {
 
     void compareScenes(const Window& window, const Scenario& scenario, int round, double t) {
         const StageFrame& frame = window.stage.frame();
-        for (const auto& [version, size] : {std::pair{0, QSizeF(960, 440)}, {2, {380, 470}}}) {
+        // A page has three widths of its first picture, and then of the other one.
+        SceneContext context = withSimulatedSteps(
+            {.picture = Picture::Automatic}, scenario, window.annotator.values(), round + 1);
+        for (const int version : {0, 2, 3, 5}) {
+            if (version == 3 && !hasBothPictures(scenario, context))
+                break;
+            if (version == 3)
+                context.picture
+                    = showsValues(scenario, context) ? Picture::Network : Picture::Values;
+            context.omitsImages
+                = !m_browser
+                       ->value(QString("ringside.runs[0].roundAt(%1).texts.some(word => "
+                                       "ringside.runs[0].scenes.word(word).length === 196)")
+                               .arg(round))
+                       .toBool();
+            const QSizeF size = version % 3 == 0 ? QSizeF(960, 440) : QSizeF(380, 470);
             const QJsonValue shown
                 = m_browser->value(shownOnPage.arg(round).arg(t, 0, 'g', 17).arg(version));
             QCOMPARE(shown[u"head"].toString(), titleOf(frame));
@@ -147,8 +166,7 @@ class TestPageBrowser : public QObject {
                 QVERIFY2(shown[u"said"].toArray().contains(said), qPrintable(said));
             }
             QJsonArray drawn = shown[u"shapes"].toArray();
-            for (const SceneShape& shape :
-                shapesInWindow(window, scenario, layoutStage(scenario, {QPointF(), size}))) {
+            for (const SceneShape& shape : shapesInWindow(window, scenario, size, context)) {
                 const auto found = std::find_if(drawn.begin(), drawn.end(),
                     [&](const QJsonValue& one) { return isAlike(shape, frame.at, one); });
                 QVERIFY2(found != drawn.end(),
@@ -317,3 +335,4 @@ private slots:
 
 QTEST_MAIN(TestPageBrowser)
 #include "tst_page_browser.moc"
+#include "views/portable/moment/simulated_steps.h"

@@ -10,7 +10,6 @@
 #include "views/portable/moment/lens_clock.h"
 #include "views/portable/page/page_run.h"
 #include "views/portable/scene/block_spans.h"
-#include "views/portable/scene/exchange_plan.h"
 #include "views/portable/stage/stage_captions.h"
 #include "views/stage/stage_painter.h"
 #include "views/theme/window_style.h"
@@ -197,14 +196,6 @@ QStringList rowTexts(const StageScene& scene, Rank rank, Time t) {
     return ordered;
 }
 
-std::vector<QRectF> boxesAt(const StageScene& scene, Ink ink, Time t) {
-    std::vector<QRectF> boxes;
-    for (const SceneShape& shape : scene.shapes)
-        if (shape.kind == SceneShape::Kind::Box && shape.ink == ink && shape.lifetime.contains(t))
-            boxes.push_back(shape.rect);
-    return boxes;
-}
-
 } // namespace
 
 class ScenesTest : public QObject {
@@ -246,8 +237,10 @@ private slots:
                           workers % 3 == 0 || std::has_single_bit(unsigned(workers))));
             const LensClock clock(step.slice);
             for (const auto& [size, pixels] : screens) {
-                StagePainter stage(
-                    step.run.scenario(), Theme::light(), fontOf(pixels), {QPointF(), size});
+                StagePainter stage(step.run.scenario(), Theme::light(), fontOf(pixels),
+                    {QPointF(), size}, false,
+                    {.picture
+                        = pixels == 13 && size.width() < 700 ? Picture::Network : Picture::Values});
                 stage.setStep(step.run.scenario(), step.slice, step.index, step.run.annotator);
                 for (int i = 0; i < frames; ++i) {
                     const StageFrame frame
@@ -325,77 +318,6 @@ private slots:
             }
     }
 
-    void everyWorkerEndsWithTheCompleteSum() {
-        using enum ArchitectureKind;
-        for (const ArchitectureKind kind :
-            {RecursiveDoubling, HalvingDoubling, P2pSharded, Hierarchical})
-            for (const int workers : {4, 6, 9}) {
-                const RecordedStep step(lectureScenario(kind, workers, true));
-                const StageScene scene = step.scene();
-                const auto cellsAt = [&scene](Ink ink, Time t) { // without the miniatures
-                    return std::ranges::count_if(scene.shapes, [&](const SceneShape& shape) {
-                        return shape.kind == SceneShape::Kind::Box && shape.ink == ink
-                            && shape.lifetime.contains(t) && shape.lifetime.from > Time{};
-                    });
-                };
-                QCOMPARE(cellsAt(Ink::CompleteSum, step.slice.round.end),
-                    workers * ExchangePlan(step.run.scenario(), step.index.cube).chunks());
-                QCOMPARE(cellsAt(Ink::CompleteSum, step.slice.round.lastArrival - Time{1}), 0);
-            }
-    }
-
-    /// Thakur, Rabenseifner and Gropp (2005): each halving sends half as much as the one before.
-    void aFrameHasTheSizeOfItsMessage() {
-        using enum ArchitectureKind;
-        for (const ArchitectureKind kind : {RecursiveDoubling, HalvingDoubling, P2pSharded})
-            for (const int workers : {6, 8}) {
-                const RecordedStep step(lectureScenario(kind, workers));
-                const ExchangePlan plan(step.run.scenario(), step.index.cube);
-                QCOMPARE(plan.transfers().size(), step.slice.messages.size());
-                for (const MessageEvent& message : step.slice.messages)
-                    QCOMPARE(
-                        std::lround(message.bytes.value / step.index.gradientBytes * plan.chunks()),
-                        plan.transferOf(message).chunks);
-            }
-    }
-
-    /// Follows the recorded messages of each bucket through the plan.
-    void bucketsRacksAndOwnersFollowThePlan() {
-        using enum ArchitectureKind;
-        const std::pair<ArchitectureKind, QString> variants[]{{RecursiveDoubling, inBuckets},
-            {HalvingDoubling, inBuckets}, {HalvingDoubling, inRacks},
-            {HalvingDoubling, QString(inRacks) + inBuckets}, {P2pSharded, wholeTensors},
-            {P2pSharded, QString(wholeTensors) + inBuckets}};
-        for (const auto& [kind, settings] : variants)
-            for (const int workers : {6, 8, 10}) {
-                const RecordedStep step(variantOf(kind, workers, settings));
-                QCOMPARE(step.index.buckets > 1, settings.contains(inBuckets));
-                const ExchangePlan plan(step.run.scenario(), step.index.cube);
-                std::set<std::tuple<int, Link, int>> sent, planned;
-                for (const MessageEvent& message : step.slice.messages)
-                    sent.emplace(plan.bucketOf(message), Link{message.from, message.to},
-                        plan.transferOf(message).hop);
-                int lastChunks = 0;
-                for (int bucket = 0; bucket < step.index.buckets; ++bucket)
-                    for (const ExchangePlan::Transfer& transfer : plan.transfers())
-                        if (plan.hasChunk(bucket, transfer.firstChunk))
-                            planned.emplace(bucket, transfer.link, transfer.hop);
-                QVERIFY2(sent == planned, qPrintable(settings));
-                for (int chunk = 0; chunk < plan.chunks(); ++chunk)
-                    lastChunks += plan.hasChunk(step.index.buckets - 1, chunk);
-                QCOMPARE(std::ranges::count_if(step.scene().shapes,
-                             [&](const SceneShape& shape) {
-                                 return shape.kind == SceneShape::Kind::Box
-                                     && shape.ink == Ink::CompleteSum
-                                     && shape.lifetime.contains(step.slice.round.end)
-                                     && shape.lifetime.from > Time{};
-                             }),
-                    workers * lastChunks);
-                for (const NodeFrame& node : step.frame(step.slice.round.end).nodes)
-                    QCOMPARE(std::ranges::count(node.stacks, workers), std::ssize(node.stacks));
-            }
-    }
-
     void titlesCountHopsWithinABucket() {
         using enum ArchitectureKind;
         for (const auto& [kind, end] : {std::pair{RecursiveDoubling, "hop 3 of 3"},
@@ -417,26 +339,6 @@ private slots:
             for (const NodeFrame& node : step.frame(step.slice.round.begin).nodes)
                 names << footerText(node);
             QCOMPARE(names.join(u','), expected);
-        }
-    }
-
-    /// As in Figure 1 of the ZeRO paper, each stage shards one more kind of state.
-    void zeroStagesDiffer() {
-        for (const int stage : {1, 2, 3}) {
-            Scenario scenario = lectureScenario(ArchitectureKind::Sharded, 4);
-            scenario.architecture.zeroStage = stage;
-            scenario.architecture.overlap = Overlap::None;
-            const RecordedStep step(scenario);
-            const StageScene scene = step.scene();
-            QCOMPARE(
-                int(boxesAt(scene, Ink::FirstSum, step.slice.round.end).size()), 4 * (3 - stage));
-            for (const MemoryEvent& row : step.slice.memory[0])
-                if (stage == 3 && row.work == UnitWork::Forward)
-                    QCOMPARE(std::ranges::count_if(boxesAt(scene, Ink::Sending, row.at),
-                                 [&](const QRectF& cell) {
-                                     return cell.left() < scene.cards[0].rect.right();
-                                 }),
-                        3);
         }
     }
 

@@ -30,6 +30,8 @@ std::vector<LessonChapter> lessonChapters() {
         {QCoreApplication::translate("Lesson", "Asynchronous training"),
             lessonIndex("stale-gradients")},
         {QCoreApplication::translate("Lesson", "Final task"), lessonIndex("fit-then-faster")},
+        {QCoreApplication::translate("Lesson", "Collective operations"),
+            lessonIndex("collectives")},
     };
 }
 

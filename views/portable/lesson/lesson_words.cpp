@@ -29,7 +29,7 @@ Json textsJson(const QStringList& texts) {
 Json placeJson(PreparedLesson& lesson, const Place& place) {
     Json json{{"words", place.words}, {"run", place.run}, {"panel", place.panel},
         {"key", place.key}, {"value", place.value}};
-    if (const NamedPicture picture = lesson.classesOf(place); picture.picture)
+    if (const NamedPicture picture = lesson.pictureOf(place); !picture.isEmpty())
         json["classes"] = learningJson(picture);
     const TimelineStack stack = lesson.stackOf(place);
     if (place.panel == "accuracy") {

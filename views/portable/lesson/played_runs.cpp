@@ -39,9 +39,11 @@ int PlayedRuns::add(const Scenario& scenario, const std::string& record, ShownRo
         return place->second;
     PageRequest request;
     request.mostRounds = rounds.most;
+    request.maxOperations = 2e9;
     if (rounds.first > 0 && rounds.most != std::numeric_limits<std::size_t>::max())
         request.rounds = {0, rounds.first - 1};
-    const PageRun run = readPageRun(record, m_goesOn, false, {.hidesResults = rounds.hidesResults});
+    const PageRun run = readPageRun(record, m_goesOn, false,
+        {.hidesResults = rounds.hidesResults, .picture = Picture::Automatic});
     if (run.empty())
         throw FileError(
             phrase("Cannot show one of this lesson's runs because that run completed no steps."));

@@ -203,10 +203,14 @@ void PreparedLesson::simulateAll() {
                     m_pictures[run->name]
                         = m_simulated->pictureOf({m_rehearsal.scenario(run->comparedWith()),
                             m_rehearsal.scenario(run->name)});
+                else if (run && place.panel == "collectives" && !m_firstValues.contains(run->name))
+                    m_firstValues[run->name] = firstChunkValues(m_rehearsal.scenario(run->name));
         }
 }
 
-NamedPicture PreparedLesson::classesOf(const Place& place) const {
+NamedPicture PreparedLesson::pictureOf(const Place& place) const {
+    if (place.panel == "collectives")
+        return {.collectives = CollectivesPicture{m_firstValues.at(place.run), place.value}};
     const auto found = m_pictures.find(place.run);
     return place.panel == "classes" && found != m_pictures.end() ? found->second : NamedPicture();
 }

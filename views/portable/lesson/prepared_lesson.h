@@ -94,8 +94,8 @@ public:
     Place comparison(Act act) const;
     /// The stack that takes the place of this timeline; it has no runs if there is none.
     TimelineStack stackOf(const Place& place);
-    /// What the panel "classes" shows of a run; it has no picture for another panel.
-    NamedPicture classesOf(const Place&) const;
+    /// What the panels "classes" and "collectives" show of a run; empty for another panel.
+    NamedPicture pictureOf(const Place&) const;
     /// The runs that belong to an act, in their order.
     std::vector<std::string> runs(Act act) const;
     /// False if all of them are timing studies, which are simulated.
@@ -122,6 +122,7 @@ private:
     std::shared_ptr<SimulatedRecords> m_simulated;
     std::map<std::string, QString> m_records;
     std::map<std::string, NamedPicture> m_pictures; ///< by run
+    std::map<std::string, ChunkValues> m_firstValues; ///< by run
     std::set<std::string> m_real; ///< runs
 };
 

@@ -6,6 +6,7 @@
 #include <QStringList>
 
 #include <algorithm>
+#include <utility>
 
 namespace ringside {
 
@@ -95,6 +96,7 @@ private:
         node.buffer = node.dead ? QString() : pill(node, held);
         node.role = node.dead ? QString() : role(node.rank);
         setContribution(node);
+        countGradients(node);
         describe(node, held);
     }
 
@@ -106,6 +108,20 @@ private:
             : in->ages.empty()  ? Contribution::Skipped
             : in->fresh         ? Contribution::Fresh
                                 : Contribution::Stale;
+    }
+
+    /// A sum has passed so many workers, from the one of its chunk's number on. Only those count
+    /// that had a gradient to add.
+    void countGradients(NodeFrame& node) const {
+        for (Rank chunk = 0; taken(node.rank) && chunk < std::ssize(node.stacks); ++chunk) {
+            int& count = node.stacks[std::size_t(chunk)];
+            const int passed = std::exchange(count, 0), first = passed == 1 ? node.rank : chunk;
+            for (int offset = 0; offset < passed; ++offset) {
+                const SendBuffers::Taken* in
+                    = m_buffers.takenBy(m_round, (first + offset) % m_workers);
+                count += !in || !in->ages.empty();
+            }
+        }
     }
 
     QString role(Rank rank) const {

@@ -90,6 +90,13 @@ FrameAnnotator::FrameAnnotator(const Scenario& scenario, const SceneContext& con
 void FrameAnnotator::setContext(const Scenario& scenario, const SceneContext& context) {
     m_context = context;
     m_isOutOfMemory = showsOutOfMemory(scenario, context);
+    noteLostWorkers();
+}
+
+void FrameAnnotator::noteLostWorkers() {
+    m_context.hasLostWorkers = std::ranges::any_of(m_changes, [](const ChangeEvent& change) {
+        return change.action == ChangeAction::Depart && change.sequel != Sequel::Fatal;
+    });
 }
 
 void FrameAnnotator::takeMachines(const Scenario& scenario) {
@@ -117,6 +124,7 @@ void FrameAnnotator::add(const RunBatch& batch) {
         = batch.run ? measuredMachines(*batch.run) : std::nullopt)
         takeMachines(*measured);
     m_buffers.add(batch);
+    m_values.add(batch);
     m_residuals.add(batch);
     m_staleness.add(batch);
     m_computes.addFreezes(batch.changes);
@@ -125,6 +133,7 @@ void FrameAnnotator::add(const RunBatch& batch) {
     for (const ChangeEvent& change : batch.changes)
         m_changes.insert(
             std::ranges::upper_bound(m_changes, change.at, {}, &ChangeEvent::at), change);
+    noteLostWorkers();
     m_machines.insert(m_machines.end(), batch.machines.begin(), batch.machines.end());
     if (!batch.rounds.empty())
         m_lastRoundEnd = batch.rounds.back().end;
@@ -135,6 +144,7 @@ void FrameAnnotator::add(const RunBatch& batch) {
 void FrameAnnotator::setChanges(std::vector<ChangeEvent> changes) {
     m_changes = std::move(changes);
     std::ranges::stable_sort(m_changes, {}, &ChangeEvent::at);
+    noteLostWorkers();
 }
 
 StageFrame FrameAnnotator::annotated(StageFrame frame, const RoundSlice& slice) const {

@@ -3,6 +3,7 @@
 
 #include "views/portable/moment/compute_history.h"
 #include "views/portable/moment/left_overs.h"
+#include "views/portable/moment/run_values.h"
 #include "views/portable/moment/scene_context.h"
 #include "views/portable/moment/send_buffers.h"
 #include "views/portable/moment/update_staleness.h"
@@ -37,12 +38,14 @@ public:
     const std::vector<MachineRow>& machines() const { return m_machines; }
     const std::vector<ChangeEvent>& changes() const { return m_changes; }
     const SendBuffers& buffers() const { return m_buffers; }
+    const RunValues& values() const { return m_values; }
     const UpdateStaleness& updates() const { return m_staleness; }
     const ComputeHistory& computes() const { return m_computes; }
 
 private:
     /// Of a gradient that is still being computed when the slice ends.
     std::optional<double> progressBeyondSlice(Rank, const RoundSlice&, Time) const;
+    void noteLostWorkers();
     void takeMachines(const Scenario&);
     void markFaults(StageFrame& frame, Time moment) const;
     void markStragglers(StageFrame& frame, Time moment) const;
@@ -54,6 +57,7 @@ private:
     SceneContext m_context;
     bool m_isOutOfMemory = false;
     SendBuffers m_buffers;
+    RunValues m_values;
     LeftOvers m_residuals;
     UpdateStaleness m_staleness;
     ComputeHistory m_computes;

@@ -133,24 +133,12 @@ double totalOf(const std::vector<Stretch>& stretches, Stretch::Kind kind, auto v
     return sum;
 }
 
-/// How long a message wants to last on screen. A sharded model's collective is one sweep, which
-/// takes as long as two messages.
-double messageSeconds(const RoundSlice& slice, const LensSettings& settings) {
-    constexpr double messagesPerSweep = 2;
-    const bool sweeps
-        = std::ranges::count(slice.messages, MessageKind::Gathered, &MessageEvent::kind) > 0;
-    const double hops = std::max(messagesPerSweep, static_cast<double>(slice.states.size()) - 1);
-    return settings.messageSeconds * (sweeps ? messagesPerSweep / hops : 1);
-}
-
 /// Shortens the time per message where hundreds follow each other, as in tensor allreduces.
-double secondsPerMessage(
-    const RoundSlice& slice, const std::vector<Stretch>& stretches, const LensSettings& settings) {
+double secondsPerMessage(const std::vector<Stretch>& stretches, const LensSettings& settings) {
     double inSequence = 0;
     for (const Stretch& stretch : stretches)
         inSequence += stretch.shortest > 0 ? stretch.length() / stretch.shortest : 0;
-    return std::min(
-        messageSeconds(slice, settings), 3 * settings.roundSeconds / std::max(inSequence, 1.0));
+    return std::min(settings.messageSeconds, 3 * settings.roundSeconds / std::max(inSequence, 1.0));
 }
 
 /// Seconds on screen at `speed`, or more where a message would pass too quickly.
@@ -187,7 +175,7 @@ double pace(const RoundSlice& slice, std::vector<Stretch>& stretches, const Lens
     const double rest = (1 - share) * settings.roundSeconds;
     const double speed = std::max(
         communicating / (0.7 * rest), medianSeconds(slice) / (0.4 * settings.roundSeconds));
-    const double perMessage = secondsPerMessage(slice, stretches, settings);
+    const double perMessage = secondsPerMessage(stretches, settings);
     const auto play = [&](Stretch::Kind kind, double atSpeed) {
         for (Stretch& stretch : stretches)
             if (stretch.kind == kind)
@@ -256,7 +244,7 @@ LensClock::LensClock(const RoundSlice& slice, const LensSettings& settings)
     double speed = 0;
     if (schedule > 0) {
         speed = (m_end - m_begin).seconds() / schedule;
-        const double perMessage = secondsPerMessage(slice, stretches, settings);
+        const double perMessage = secondsPerMessage(stretches, settings);
         for (Stretch& stretch : stretches)
             stretch.seconds = secondsAt(stretch, speed, perMessage);
     } else if (!stretches.empty()) {

@@ -7,6 +7,7 @@
 
 #include <QString>
 
+#include <memory>
 #include <optional>
 #include <vector>
 
@@ -21,6 +22,15 @@ struct BaselineStep {
     bool operator==(const BaselineStep&) const = default;
 };
 
+struct SimulatedSteps;
+
+/// For the architectures that have both pictures.
+enum class Picture : std::uint8_t {
+    Network,
+    Values,
+    Automatic ///< the table, if it has numbers
+};
+
 /// What decides a run's picture besides the run itself.
 struct SceneContext {
     std::optional<Scenario> setup; ///< if the run is a smaller simulation of it
@@ -29,6 +39,11 @@ struct SceneContext {
     bool hidesResults = false; ///< before a lesson's vote
     std::optional<BaselineStep> baselineStep; ///< drawn above a pipeline's schedule
     Reason reason; ///< the main one of the answer
+    Picture picture = Picture::Network;
+    bool hasLostWorkers = false; ///< so that the others have divided their gradients anew
+    bool omitsImages = false; ///< of the workers' batches
+    /// For a table of values; see simulated_steps.h. Either may be null.
+    std::shared_ptr<const SimulatedSteps> ownSteps, baselineSteps;
 
     const Scenario& setupOf(const Scenario& run) const { return setup ? *setup : run; }
     const Scenario& setupOf(const Scenario&&) const = delete;
@@ -44,6 +59,11 @@ SceneContext sideBySideContext(const std::vector<Scenario>& runs, std::size_t in
 bool showsOutOfMemory(const Scenario& run, const SceneContext&);
 /// Whether the picture is about what each GPU holds, and not about its messages.
 bool showsMemory(const Scenario& run, const SceneContext&);
+/// Whether the user can choose between the network and the table of values.
+bool hasBothPictures(const Scenario& run, const SceneContext&);
+bool showsValues(const Scenario& run, const SceneContext&);
+/// Whether the baseline's table plays beside the run's, if there is space.
+bool showsBaselineTable(const Scenario& run, const SceneContext&);
 /// Of the width that the picture and the results beside it have together.
 double pictureShare(const Scenario& run, const SceneContext&);
 

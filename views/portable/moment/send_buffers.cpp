@@ -44,14 +44,13 @@ SendBuffers::Held SendBuffers::at(Rank rank, Time moment) const {
     if (rank < 0 || static_cast<std::size_t>(rank) >= m_workers.size())
         return held;
     const Worker& worker = m_workers[static_cast<std::size_t>(rank)];
-    const auto produced = std::ranges::upper_bound(worker.ready, moment) - worker.ready.begin();
     const auto next = std::ranges::upper_bound(worker.rounds, moment, {}, &Taken::snapshot);
     std::int64_t gone = 0;
     if (next != worker.rounds.begin()) {
         gone = std::prev(next)->gone;
         held.lateStreak = std::prev(next)->lateStreak;
     }
-    held.gradients = std::max<std::int64_t>(0, produced - gone);
+    held.gradients = std::max<std::int64_t>(0, finishedBy(rank, moment) - gone);
     // What is in the buffer now goes with the next round that takes anything.
     std::int32_t later = 0;
     for (auto round = next; round != worker.rounds.end() && held.gradients > 0; ++round, ++later) {
@@ -71,6 +70,18 @@ const SendBuffers::Taken* SendBuffers::takenBy(Step round, Rank rank) const {
     const std::vector<Taken>& rounds = m_workers[static_cast<std::size_t>(rank)].rounds;
     const auto found = std::ranges::lower_bound(rounds, round, {}, &Taken::round);
     return found != rounds.end() && found->round == round ? &*found : nullptr;
+}
+
+const SendBuffers::Taken* SendBuffers::nextTaken(Step round, Rank rank) const {
+    const Taken* taken = takenBy(round + 1, rank);
+    while (taken && taken->ages.empty())
+        taken = takenBy(taken->round + 1, rank);
+    return taken;
+}
+
+std::int64_t SendBuffers::finishedBy(Rank rank, Time moment) const {
+    const std::vector<Time>& ready = m_workers.at(static_cast<std::size_t>(rank)).ready;
+    return std::ranges::upper_bound(ready, moment) - ready.begin();
 }
 
 Rank SendBuffers::drawnFor(Step round) const {

@@ -37,6 +37,10 @@ public:
     };
     /// Null where the record does not know.
     const Taken* takenBy(Step round, Rank worker) const;
+    /// The first later round that takes gradients of the worker; null if none is known.
+    const Taken* nextTaken(Step round, Rank worker) const;
+    /// How many gradients the worker has finished by then.
+    std::int64_t finishedBy(Rank worker, Time) const;
     /// The rank that was drawn to begin the round (eager-majority); noRank: none, or not known.
     Rank drawnFor(Step round) const;
     /// Whether it waits for everybody, and how many a quorum needs.

@@ -92,16 +92,25 @@ nlohmann::json pageRect(const QRectF& rect) {
 
 } // namespace
 
-PageAnimation::PageAnimation(const PageRun& run, PageScenes& scenes)
+PageAnimation::PageAnimation(const PageRun& run, PageScenes& scenes, const SceneContext& context)
     : m_run(run)
     , m_scenes(scenes)
+    , m_context(context)
     , m_links(run.links.begin(), run.links.end()) {
-    for (const QSizeF& size : {QSizeF(960, 440), QSizeF(640, 460), QSizeF(380, 470)})
-        for (const CardPlace& card : m_layouts
-                 .emplace_back(layoutStage(
-                     run.scenario(), QRectF(QPointF(), size), 1, false, run.annotator.context()))
-                 .cards)
-            m_richestStyle = std::min(m_richestStyle, card.style);
+    std::vector pictures{Picture::Values, Picture::Network};
+    if (!showsValues(run.scenario(), context))
+        std::ranges::reverse(pictures);
+    pictures.resize(hasBothPictures(run.scenario(), context) ? 2 : 1);
+    for (const Picture picture : pictures) {
+        m_context.picture = picture;
+        for (const QSizeF& size : {QSizeF(960, 440), QSizeF(640, 460), QSizeF(380, 470)})
+            for (const CardPlace& card : m_layouts
+                     .emplace_back(
+                         layoutStage(run.scenario(), QRectF(QPointF(), size), 1, false, m_context))
+                     .cards)
+                m_richestStyle = std::min(m_richestStyle, card.style);
+    }
+    m_context.picture = Picture::Values;
     if (!showsMemory(run.scenario(), run.annotator.context()))
         m_traffic = trafficSentence(run.scenario());
 }
@@ -172,7 +181,7 @@ std::vector<int> PageAnimation::keyItems(const std::vector<KeyEntry>& entries) {
 std::vector<SceneUse> PageAnimation::messageUses(
     const RoundSlice& slice, const SliceIndex& index, Lifetime period) {
     constexpr int maxDescribedNodes = 12;
-    const bool isNetwork = !m_layouts.front().scene, describes = index.nodes() <= maxDescribedNodes;
+    const bool describes = index.nodes() <= maxDescribedNodes;
     std::vector<MessageFrame> messages;
     std::vector<SceneUse> uses;
     for (const std::size_t i : index.outgoing | std::views::join) { // this order compresses well
@@ -181,10 +190,10 @@ std::vector<SceneUse> PageAnimation::messageUses(
         if (!message.number)
             message.number = m_run.annotator.updates().ageOf(event);
         const auto link = drawn([&](StageScene& scene, const StageLayout& layout) {
-            if (!info(event.kind).control)
+            if (!info(event.kind).control && !layout.scene)
                 drawBusyLinks(scene, layout, {{message.link, message.tree, 1}}, m_links.size());
         });
-        if (!describes && link.front().shapes.empty())
+        if (!describes && link.front().shapes.empty() && link.back().shapes.empty())
             continue;
         const QString description = !describes
             ? QString()
@@ -192,23 +201,29 @@ std::vector<SceneUse> PageAnimation::messageUses(
                   shortName(event.to, index.workers));
         uses.push_back({m_scenes.item(m_scenes.group(link), description), transitOf(event)});
     }
-    if (isNetwork)
-        uses.append_range(m_scenes.uses(drawn([&](StageScene& scene, const StageLayout& layout) {
+    uses.append_range(m_scenes.uses(drawn([&](StageScene& scene, const StageLayout& layout) {
+        if (!layout.scene)
             scene = messagePaths(slice, messages, layout);
-        }),
-            period));
+    }),
+        period));
     return uses;
 }
 
 AnimatedStep PageAnimation::record(const RoundSlice& slice, const SliceIndex& index, Time until) {
+    constexpr int stepsWithImages = 6; // they take more space than all else of a step
     const Lifetime period{slice.round.begin, until};
+    m_context.omitsImages = m_recorded++ >= stepsWithImages;
     const auto scenes = drawn([&](StageScene& scene, const StageLayout& layout) {
         if (layout.scene)
-            scene = sceneOf({m_run.scenario(), slice, index, m_run.annotator.context()},
+            scene = sceneOf({m_run.scenario(), slice, index, m_context, &m_run.annotator},
                 layout.scene->area, layout.scene->textSize);
     });
     AnimatedStep step{messageUses(slice, index, period)};
     step.uses.append_range(m_scenes.uses(scenes, period));
+    if (const QString& numbers = scenes.front().description; !numbers.isEmpty())
+        step.uses.push_back({m_scenes.item(m_scenes.group(drawn([](auto&, auto&) { })),
+                                 m_scenes.inSlot(1, numbers)),
+            period});
     std::vector<SceneTrack<std::pair<CardLook, QString>>> cards(std::size_t(index.nodes()));
     SceneTrack<StageLabels> labels;
     std::map<QString, KeyEntry> transient;
@@ -263,6 +278,7 @@ nlohmann::json PageAnimation::json() {
             cards.push_back(pageRect(card.rect));
         const bool inKey = layout.traffic == TrafficPlace::LegendRow && !m_traffic.number.isEmpty();
         layouts.push_back({{"body", pageRect(layout.body)}, {"cards", cards},
+            {"isScene", layout.scene != nullptr},
             {"traffic", inKey ? trafficText(m_traffic).toStdString() : ""}});
     }
     const auto ground = drawn([this](StageScene& scene, const StageLayout& layout) {

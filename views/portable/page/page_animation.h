@@ -19,12 +19,12 @@ struct AnimatedStep {
 /// moment at which something changes, and stores what differs from the moment before.
 class PageAnimation {
 public:
-    /// Both outlive it.
-    PageAnimation(const PageRun&, PageScenes&);
+    /// The first two outlive it. The context replaces the run's.
+    PageAnimation(const PageRun&, PageScenes&, const SceneContext&);
 
     /// `until` is when the last moment of the step stops being shown.
     AnimatedStep record(const RoundSlice&, const SliceIndex&, Time until);
-    /// The layouts, from wide to narrow, and what is the same in every step.
+    /// The layouts, from wide to narrow for each picture, and what is the same in every step.
     nlohmann::json json();
 
 private:
@@ -39,7 +39,9 @@ private:
 
     const PageRun& m_run;
     PageScenes& m_scenes;
+    SceneContext m_context; ///< of the layouts that have a scene
     std::vector<StageLayout> m_layouts;
+    int m_recorded = 0; ///< steps
     CardStyle m_richestStyle = CardStyle::Disc;
     std::vector<Link> m_links;
     TrafficSentence m_traffic;

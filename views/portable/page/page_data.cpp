@@ -7,6 +7,7 @@
 #include "engine/words/catalog_words.h"
 #include "engine/words/change_words.h"
 #include "engine/words/number_text.h"
+#include "views/portable/moment/simulated_steps.h"
 #include "views/portable/moment/stage_words.h"
 #include "views/portable/page/page_choice.h"
 #include "views/portable/page/page_packing.h"
@@ -168,8 +169,12 @@ Json factsOf(const PageRun& run, PageRounds& rounds) {
 PageData pageData(const PageRun& run, const PageRequest& request, double share,
     const std::function<bool(double)>& goesOn, PageScenes* sharedScenes) {
     PageScenes scenes;
-    PageRounds encoder(run, sharedScenes ? *sharedScenes : scenes);
-    const auto kept = keptRounds(encoder, wantedRounds(run, request), share, goesOn);
+    const std::vector<std::size_t> order = wantedRounds(run, request);
+    const Step steps = order.empty() ? 0 : run.store.rounds()[std::ranges::max(order)].step + 1;
+    PageRounds encoder(run, sharedScenes ? *sharedScenes : scenes,
+        withSimulatedSteps(run.annotator.context(), run.scenario(), run.annotator.values(), steps,
+            request.maxOperations));
+    const auto kept = keptRounds(encoder, order, share, goesOn);
     PageData data{jsonText(factsOf(run, encoder)), kept.size()};
     data.json.pop_back(); // the closing brace
     data.json += (sharedScenes ? "" : ",\"scenes\":" + scenes.json()) + ",\"contents\":["

@@ -13,7 +13,7 @@
 namespace ringside {
 
 nlohmann::json learningJson(const NamedPicture& named) {
-    if (!named.picture)
+    if (named.isEmpty())
         return nullptr;
     const LearningScene learning = learningScene(named, {760, 470});
     const auto milliseconds = [](Time time) { return std::llround(1e3 * time.seconds()); };
@@ -33,6 +33,9 @@ nlohmann::json learningJson(const NamedPicture& named) {
                 .toStdString()}};
     for (const Time stop : learning.stops)
         json["stops"].push_back(milliseconds(stop));
+    json["links"] = nlohmann::json::array();
+    for (const auto& [box, time] : learning.links)
+        json["links"].push_back({box.x(), box.y(), box.width(), box.height(), milliseconds(time)});
     // As on the curves, a baseline of the same architecture is grey.
     const auto [baseline, own] = named.colours;
     for (const Theme& theme : {Theme::light(), Theme::darkTheme()}) {

@@ -31,6 +31,7 @@ struct PageRequest {
     std::vector<PageMoment> moments;
     std::optional<std::pair<Step, Step>> rounds; ///< first and last; none = as many as have room
     std::size_t mostRounds = std::numeric_limits<std::size_t>::max(); ///< of each run
+    double maxOperations = 1e10; ///< for training the steps whose numbers a run lacks
     /// Told the share that is done, 0..1; false: PageStopped.
     std::function<bool(double)> goesOn = [](double) { return true; };
 };

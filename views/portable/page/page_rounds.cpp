@@ -75,11 +75,11 @@ Time openingMoment(const RoundSlice& slice, Lifetime wait, const std::vector<Tim
 
 } // namespace
 
-PageRounds::PageRounds(const PageRun& run, PageScenes& scenes)
+PageRounds::PageRounds(const PageRun& run, PageScenes& scenes, const SceneContext& context)
     : m_run(run)
     , m_reader(run.file, run.scenario())
     , m_scenes(scenes)
-    , m_animation(run, m_scenes) { }
+    , m_animation(run, m_scenes, context) { }
 
 std::int64_t PageRounds::units(Time time) const {
     return std::llround(double(time.ps) / double(std::max<std::int64_t>(1, m_unit)));
@@ -95,9 +95,11 @@ std::string PageRounds::encode(std::size_t index) {
     Json stragglers = Json::array();
     for (const Slowdown& slow : m_run.annotator.computes().stragglers(row.begin, row.end))
         stragglers.push_back(slow.worker);
-    return jsonText(Json::array({row.step, units(row.begin), units(row.end - row.begin),
-        m_contents.of(jsonText(content(slice))), stragglers, pageDiagrams(m_run.scenario(), slice),
-        m_run.contributions.isEager() ? rowsData(m_run, row.step, m_scenes) : Json()}));
+    const int number = m_contents.of(jsonText(content(slice)));
+    return jsonText(Json::array({row.step, units(row.begin), units(row.end - row.begin), number,
+        stragglers, pageDiagrams(m_run.scenario(), slice),
+        m_run.contributions.isEager() ? rowsData(m_run, row.step, m_scenes) : Json(),
+        m_scenes.takeStepTexts()}));
 }
 
 Json PageRounds::content(const RoundSlice& slice) {

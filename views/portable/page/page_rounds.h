@@ -9,8 +9,8 @@ namespace ringside {
 /// Rounds of a run as the page's player reads them (resources/page/run.js).
 class PageRounds {
 public:
-    /// Both must outlive it. Throws FileError.
-    PageRounds(const PageRun& run, PageScenes& scenes);
+    /// The first two must outlive it. Throws FileError.
+    PageRounds(const PageRun& run, PageScenes& scenes, const SceneContext& context);
 
     /// One round as JSON; `index` into the store's rounds. Empty: the file does not have it.
     std::string encode(std::size_t index);

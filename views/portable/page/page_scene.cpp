@@ -64,7 +64,17 @@ int NumberedJson::of(const std::string& element) {
 }
 
 int PageScenes::word(const QString& text) {
-    return m_words.of(jsonText(nlohmann::json(text.toStdString())));
+    const auto [found, isNew] = m_knownWords.try_emplace(text);
+    if (isNew)
+        found->second = m_words.of(jsonText(nlohmann::json(text.toStdString())));
+    return found->second;
+}
+
+QString PageScenes::inSlot(std::uint64_t slot, const QString& text) {
+    const std::size_t number = m_slots.try_emplace(slot, m_slots.size()).first->second;
+    m_stepTexts.resize(std::max(m_stepTexts.size(), number + 1));
+    m_stepTexts[number] = word(text);
+    return QChar(slotMarker) + QString::number(number);
 }
 
 int PageScenes::shape(const SceneShape& shape) {
@@ -72,12 +82,15 @@ int PageScenes::shape(const SceneShape& shape) {
     const auto tenthDegrees = [](double turns) { return int(std::lround(3600 * turns)); };
     const QRectF rect = shape.rect, end = shape.endRect.value_or(rect);
     const double heading = std::atan2(shape.heading.y(), shape.heading.x()) / std::numbers::pi;
+    const QString text = shape.shorterTexts.isEmpty()
+        ? shape.text
+        : shape.text + u'\n' + shape.shorterTexts.join(u'\n');
     const Values values{int(shape.kind), int(shape.ink), quarters(rect.x()), quarters(rect.y()),
         quarters(rect.width()), quarters(rect.height()), quarters(end.x() - rect.x()),
         quarters(end.y() - rect.y()), quarters(end.width() - rect.width()),
         quarters(end.height() - rect.height()), quarters(shape.size), quarters(shape.sizeChange),
         quarters(shape.radius),
-        shape.text.isEmpty() ? 0 : word((QStringList{shape.text} + shape.shorterTexts).join(u'\n')),
+        text.isEmpty() ? 0 : word(shape.slot == 0 ? text : inSlot(shape.slot, text)),
         int(shape.style.ink), shape.style.align, int(shape.style.bold), int(shape.style.flow),
         int(std::lround(100 * shape.strength)),
         shape.heading == QPointF() ? 0 : 360 + int(std::lround(180 * heading)),

@@ -10,12 +10,15 @@
 #include <map>
 #include <span>
 #include <string>
+#include <utility>
 
 namespace ringside {
 
 /// A page's texts may contain these. The player writes how much of the shape's motion is done, in
 /// percent, or how long ago it began.
 inline constexpr char16_t percentCounter = 1, durationCounter = 2;
+/// Followed by a number, it stands for that one of the step's own texts; see SceneShape::slot.
+inline constexpr char16_t slotMarker = 3;
 
 /// A JSON array that has each element once, in the order in which they come.
 class NumberedJson {
@@ -50,6 +53,10 @@ public:
     int item(int group, const QString& description = {});
     /// Groups the consecutive shapes that have the same lifetime within `period`.
     std::vector<SceneUse> uses(const std::vector<StageScene>& versions, Lifetime period);
+    /// Keeps the text for takeStepTexts(), and returns what stands for it.
+    QString inSlot(std::uint64_t slot, const QString& text);
+    /// The words of the slots that were used since the last call; 0 for the others.
+    std::vector<int> takeStepTexts() { return std::exchange(m_stepTexts, {}); }
 
     std::string json() const;
     /// What json() has gained since the last call.
@@ -62,6 +69,9 @@ private:
     int shape(const SceneShape&);
 
     std::map<Values, int> m_shapes;
+    std::map<QString, int> m_knownWords;
+    std::map<std::uint64_t, std::size_t> m_slots;
+    std::vector<int> m_stepTexts;
     Values m_lastShape{};
     std::array<std::string, properties> m_columns; ///< differences, which compress well
     NumberedJson m_words, m_polygons, m_groups, m_items;

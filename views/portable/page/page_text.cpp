@@ -15,6 +15,9 @@ struct PagePhrase {
 constexpr PagePhrase frameWords[]{
     {"language", QT_TRANSLATE_NOOP("PageText", "en")},
     {"stage", QT_TRANSLATE_NOOP("PageText", "Animation")},
+    {"picture", QT_TRANSLATE_NOOP("PageText", "Picture")},
+    {"network", QT_TRANSLATE_NOOP("PageText", "Network")},
+    {"values", QT_TRANSLATE_NOOP("PageText", "Values")},
     {"playback", QT_TRANSLATE_NOOP("PageText", "Playback")},
     {"rounds", QT_TRANSLATE_NOOP("PageText", "Steps")},
     {"timeline", QT_TRANSLATE_NOOP("PageText", "Timeline")},

@@ -9,90 +9,80 @@
 namespace ringside {
 
 ExchangePlan::ExchangePlan(const Scenario& scenario, RecordedCube cube)
-    : m_kind(scenario.architecture.kind)
+    : m_map(scenario)
     , m_cube(cube.size() > 1 ? cube : RecordedCube(scenario.cluster.workers, {})) // at rest
     , m_workers(scenario.cluster.workers)
-    , m_power(m_cube.size())
-    , m_chunks(m_kind == ArchitectureKind::P2pSharded ? m_workers : m_power)
-    , m_nearestFirst(
-          m_kind == ArchitectureKind::HalvingDoubling && halvesWithinRacksFirst(scenario)) {
-    if (m_kind == ArchitectureKind::P2pSharded
-        && scenario.architecture.placement != Placement::Even) {
-        m_owners.emplace(scenario);
-        m_chunks = std::min(m_workers, variableCount(scenario));
+    , m_servers(std::max(1, serverCount(scenario)))
+    , m_shardsState(shardsState(scenario.architecture.kind))
+    , m_nearestFirst(halvesWithinRacksFirst(scenario)) { }
+
+/// The hop between the two halves is that of a hierarchical allreduce between its racks.
+ExchangePlan::Transfer ExchangePlan::inRing(int group, int size, Rank sender, int part) {
+    const int chunk = part % size, back = sender % size - chunk + size;
+    const bool scatters = part < size;
+    return {group, group, scatters ? back % size : size + (back + 1) % size, chunk, 1, scatters};
+}
+
+/// In hop 0, the extra workers hand in their gradients. They get the sum in the last.
+ExchangePlan::Transfer ExchangePlan::inHypercube(
+    int group, int hop, const MessageEvent& message) const {
+    const int power = m_cube.size(), halvings = std::countr_zero(unsigned(power));
+    if (m_map.sendsWholeGroups() || hop == 0 || hop > 2 * halvings)
+        return {group, group, hop, 0, m_map.chunks(), hop == 0};
+    const bool scatters = hop <= halvings;
+    const int count = scatters ? power >> hop : 1 << (hop - halvings - 1);
+    const int kept = chunkAfterHalving(
+        m_cube.indexOf(scatters ? message.to : message.from), power, m_nearestFirst);
+    return {group, group, hop, kept / count * count, count, scatters};
+}
+
+/// The parts are described with MessageKind and in engine/collectives.
+std::optional<ExchangePlan::Transfer> ExchangePlan::ofKind(const MessageEvent& message) const {
+    using enum MessageKind;
+    constexpr int eagerFoldIn = 64;
+    const int w = m_workers, part = message.part, chunks = m_map.chunks();
+    const int bucket = part / (2 * w), inBucket = part % (2 * w);
+    switch (message.kind) {
+    case Chunk:
+        return m_shardsState ? inRing(part / w, w, message.from, part % w)
+                             : inRing(bucket, chunks, message.from, inBucket);
+    case Gathered:
+        return Transfer{-1 - part / w, part / w % m_map.groups(),
+            inRing(0, w, message.from, w + part % w).hop, part % w, 1, false, true};
+    case Across:
+        return Transfer{bucket, bucket, chunks - 1, (message.from + 1) % chunks};
+    case Partial:
+        if (m_map.pattern() == ExchangePattern::Doubling)
+            return inHypercube(0, part == eagerFoldIn ? 0 : part + 1, message);
+        return Transfer{0, 0, part, (message.from - part % w + w) % w, 1, part < w - 1};
+    case Exchange:
+        return inHypercube(bucket, inBucket, message);
+    case Gradient:
+        return Transfer{part, part, 0, 0, chunks};
+    case Shard:
+    case Reduced:
+        return Transfer{
+            part / w, part / w, message.kind == Reduced, part % w, 1, message.kind == Shard};
+    case Push:
+    case Weights:
+        if (m_map.pattern() != ExchangePattern::Servers)
+            return std::nullopt;
+        return Transfer{part / m_servers, part / m_servers, message.kind == Weights,
+            part % m_servers, chunks / m_servers, message.kind == Push, message.kind == Weights};
+    default:
+        return std::nullopt;
     }
-    if (m_kind == ArchitectureKind::Hierarchical) {
-        m_chunks = rackSize(scenario);
-        return;
-    }
-    if (m_kind != ArchitectureKind::P2pSharded)
-        m_hops = std::countr_zero(unsigned(m_power))
-                * (m_kind == ArchitectureKind::HalvingDoubling ? 2 : 1)
-            + (m_workers > m_power ? 2 : 0);
-    for (int hop = 0; hop < m_hops; ++hop)
-        for (Rank from = 0; from < m_workers; ++from)
-            for (Rank to = 0; to < m_workers; ++to)
-                if (from != to && isLinked({from, to}, hop))
-                    m_transfers.push_back(transferOf({from, to}, hop));
 }
 
-bool ExchangePlan::hasChunk(int bucket, int chunk) const {
-    return !m_owners || !m_owners->push(chunk, bucket).empty();
-}
-
-int ExchangePlan::chunkOf(Rank rank) const {
-    return chunkAfterHalving(m_cube.indexOf(rank), m_power, m_nearestFirst);
-}
-
-/// The extra workers hand in their gradients first, and get the sum last.
-int ExchangePlan::distanceOf(int hop) const {
-    const int swap = hop - (m_workers > m_power ? 1 : 0);
-    if (m_kind != ArchitectureKind::HalvingDoubling)
-        return swap < 0 ? m_power : 1 << swap;
-    const int halvings = std::countr_zero(unsigned(m_power));
-    return swap < halvings ? m_power >> (swap + 1) : 1 << (swap - halvings);
-}
-
-bool ExchangePlan::isLinked(Link link, int hop) const {
-    if (m_kind == ArchitectureKind::P2pSharded)
-        return (hop == 0 ? link.to : link.from) < m_chunks;
-    const int distance = distanceOf(hop);
-    if (distance == m_power)
-        return m_cube.isExtra(hop == 0 ? link.from : link.to)
-            && m_cube.indexOf(link.from) == m_cube.indexOf(link.to);
-    return !m_cube.isExtra(link.from) && !m_cube.isExtra(link.to)
-        && chunkOf(link.to) == (chunkOf(link.from) ^ distance);
-}
-
-ExchangePlan::Transfer ExchangePlan::transferOf(Link link, int hop) const {
-    if (m_kind == ArchitectureKind::P2pSharded)
-        return {link, hop, hop == 0 ? link.to : link.from, 1, hop == 0};
-    const int distance = distanceOf(hop);
-    if (distance == m_power || m_kind != ArchitectureKind::HalvingDoubling)
-        return {link, hop, 0, m_chunks, distance == m_power && hop == 0};
-    const bool scatters = 2 * hop < m_hops;
-    const Rank owner = scatters ? link.to : link.from;
-    return {link, hop, chunkOf(owner) % m_chunks / distance * distance, distance, scatters};
-}
-
-ExchangePlan::Transfer ExchangePlan::transferOf(const MessageEvent& message) const {
-    const int within = std::max(0, message.part) % (2 * m_workers); // its bucket
-    if (m_kind == ArchitectureKind::Hierarchical) {
-        // The chunks are numbered by the worker that owns them after the reduce-scatter.
-        const Link link{message.from, message.to};
-        return message.kind == MessageKind::Across
-            ? Transfer{link, 0, message.from % m_chunks}
-            : Transfer{link, 0, (within + m_chunks - 1) % m_chunks, 1, within < m_chunks};
-    }
-    const int hop = m_kind == ArchitectureKind::P2pSharded
-        ? (message.kind == MessageKind::Shard ? 0 : 1)
-        : std::clamp(within - (m_workers == m_power ? 1 : 0), 0, m_hops - 1);
-    return transferOf({message.from, message.to}, hop);
-}
-
-int ExchangePlan::bucketOf(const MessageEvent& message) const {
-    return std::max(0, message.part)
-        / ((m_kind == ArchitectureKind::P2pSharded ? 1 : 2) * m_workers);
+/// A server answers with the weights of the next step.
+std::optional<ExchangePlan::Transfer> ExchangePlan::transferOf(
+    const MessageEvent& message, Step step) const {
+    if (message.part < 0 || message.step != step + (message.kind == MessageKind::Weights ? 1 : 0))
+        return std::nullopt;
+    const std::optional<Transfer> transfer = ofKind(message);
+    const bool isInMap = transfer && transfer->group < m_map.groups()
+        && transfer->firstChunk + transfer->chunks <= m_map.chunks();
+    return isInMap ? transfer : std::nullopt;
 }
 
 } // namespace ringside

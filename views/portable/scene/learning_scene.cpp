@@ -34,6 +34,8 @@ QString countRangeText(const LearningPicture& picture, std::size_t side) {
 } // namespace
 
 QString NamedPicture::title() const {
+    if (collectives)
+        return LearningSceneText::tr("Seven collectives are the arrows between four tables");
     if (picture->kind == LearningPicture::Kind::Overshoot)
         return LearningSceneText::tr("Why a stale gradient overshoots");
     return picture->workers.empty() ? LearningSceneText::tr("What each model recognises")
@@ -41,6 +43,8 @@ QString NamedPicture::title() const {
 }
 
 QString NamedPicture::description() const {
+    if (collectives)
+        return collectivesDescription(*collectives);
     const QString name = picture->classNames[qsizetype(picture->focus)];
     QStringList sentences{stretchText(*picture) + u'.'};
     if (picture->kind == LearningPicture::Kind::Overshoot)
@@ -102,6 +106,10 @@ LearningScene learningScene(const NamedPicture& named, const QSizeF& size, bool 
         scene.text({room.topLeft(), QSizeF(room.width(), titleHeight)}, {named.title()},
             {Ink::Text, -1, true});
     scene.textSize = 16;
+    if (named.collectives) {
+        drawCollectivesScene(learning, *named.collectives, room.adjusted(0, titleHeight, 0, 0));
+        return learning;
+    }
     const LearningPicture& picture = *named.picture;
     QString stretch = stretchText(picture);
     if (const int all = picture.scenarios[1].cluster.workers;

@@ -13,14 +13,24 @@ struct LearningSceneText {
     Q_DECLARE_TR_FUNCTIONS(LearningScene)
 };
 
+/// The gradients of four workers in a ring's first step.
+struct CollectivesPicture {
+    ChunkValues values;
+    std::string play; ///< one of collectiveIds, or "all"; if empty, the results stay hidden
+    bool operator==(const CollectivesPicture&) const = default;
+};
+
 /// A learning picture with the names and colours of its pair.
 struct NamedPicture {
     std::shared_ptr<const LearningPicture> picture; ///< null if there is none
     QString baseline;
     PricePair<SetupColour> colours;
+    std::optional<CollectivesPicture> collectives; ///< in place of that
 
+    bool isEmpty() const { return !picture && !collectives; }
     bool operator==(const NamedPicture& other) const {
-        return picture == other.picture && baseline == other.baseline;
+        return picture == other.picture && baseline == other.baseline
+            && collectives == other.collectives;
     }
     QString title() const;
     /// What it shows, for screen readers.
@@ -35,6 +45,7 @@ struct LearningScene {
     StageScene scene;
     std::vector<Time> stops; ///< one per update that it shows
     std::vector<Time> slides; ///< the moments that tell the story; the last one stands alone
+    std::vector<std::pair<QRectF, Time>> links; ///< a click there plays from that time
     Time start; ///< where playback begins
     Time end; ///< then it repeats from its first stop
 };
@@ -44,6 +55,8 @@ LearningScene learningScene(const NamedPicture&, const QSizeF& size, bool hasTit
 // What learningScene() chooses from, each in a file of its name. They draw below the title.
 void drawRecognitionScene(LearningScene&, const NamedPicture&, const QRectF& room);
 void drawOvershootScene(LearningScene&, const NamedPicture&, const QRectF& room);
+void drawCollectivesScene(LearningScene&, const CollectivesPicture&, const QRectF& room);
+QString collectivesDescription(const CollectivesPicture&);
 
 inline constexpr int maxRecognitionClasses = 12;
 /// The class's typical image, or else a filled square.

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/words/number_text.h"
+#include "views/portable/moment/simulated_steps.h"
 #include "views/portable/moment/stage_words.h"
-#include "views/portable/scene/chunk_sums.h"
+#include "views/portable/scene/chunk_table.h"
 #include "views/portable/scene/worker_places.h"
 #include "views/portable/stage/stage_captions.h"
 
@@ -26,11 +27,9 @@ public:
         m_cells.draw();
         m_cells.explain();
         const std::vector<MessageEvent>& messages = m_input.slice.messages;
-        for (std::size_t i = 0; i < messages.size(); ++i) {
-            m_cells.drawMessage(i);
+        for (std::size_t i = 0; i < messages.size(); ++i)
             if (messages[i].kind == MessageKind::Across)
                 drawCrossing(i);
-        }
     }
 
 private:
@@ -55,11 +54,14 @@ private:
         const bool hasNames = row.width() > 2 * cardWidth(m_scene);
         return hasNames ? cardWidth(m_scene) : std::min(0.3 * row.width(), row.height());
     }
-    QRectF cellOf(Rank rank, int chunk) const {
-        const QRectF cell
-            = columnsOf(rowOf(rank).adjusted(cardColumn() + 4, 0, 0, 0), m_size, chunk);
-        const double gap = std::min({cell.width(), cell.height(), 30.0}) / 20;
-        return cell.adjusted(gap, gap, -gap, -gap);
+    /// A chunk's column has its cell, and then its lane. A worker sums the chunk after its place.
+    QRectF placeOf(Rank rank, int chunk, bool isLane) const {
+        const QRectF column = columnsOf(
+            rowOf(rank).adjusted(cardColumn() + 4, 0, 0, 0), m_size, (chunk + m_size - 1) % m_size);
+        const QRectF box
+            = isLane ? columnsOf(column, 1, 0.54, 0.46) : columnsOf(column, 1, 0, 0.54);
+        return centredOn(
+            box.center(), {0.94 * box.width(), std::min(0.84 * box.height(), 1.2 * box.width())});
     }
 
     void drawRack(int rack) const {
@@ -75,7 +77,7 @@ private:
             m_scene.cards[std::size_t(rank)]
                 = cardIn(m_scene, {row.topLeft(), QSizeF(cardColumn(), row.height())});
             const Link next{rank, rack * m_size + (rank + 1) % m_size};
-            m_scene.lanes.try_emplace(next, m_cells.laneOf({next, 0, rank % m_size}));
+            m_scene.lanes.try_emplace(next, m_cells.laneOf(next));
         }
     }
 
@@ -175,8 +177,12 @@ private:
     int m_workers = m_input.scenario.cluster.workers, m_size = rackSize(m_input.scenario),
         m_racks = m_workers / m_size;
     ExchangePlan m_plan{m_input.scenario, m_input.index.cube};
-    ChunkCells m_cells{
-        m_scene, m_input, m_plan, [this](Rank rank, int chunk) { return cellOf(rank, chunk); }};
+    ChunkTable m_cells{m_scene, m_input, m_plan,
+        m_input.run && !m_input.slice.empty()
+            ? valuesOfStep(m_input.slice.round, m_input.run->values(), m_input.context)
+            : nullptr,
+        {[this](int row, int chunk) { return placeOf(row, chunk, false); },
+            [this](int row, int chunk, bool) { return placeOf(row, chunk, true); }}};
 };
 
 } // namespace

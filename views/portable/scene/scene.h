@@ -73,6 +73,8 @@ struct SceneShape {
     /// From the rectangle's centre, in units of its height. They are filled by the even-odd rule.
     std::vector<std::vector<QPointF>> polygons;
     QStringList shorterTexts;
+    /// Not 0 for a text that differs from step to step. Within a step, it identifies that text.
+    std::uint64_t slot = 0;
 
     bool changes() const { return endRect || sizeChange != 0 || arcGrowth != 0; }
 
@@ -86,6 +88,7 @@ struct StageScene {
     QRectF area;
     double textSize = minTextPixels;
     std::vector<SceneShape> shapes; ///< in painting order
+    QString description; ///< of its numbers, for screen readers
 
     // These do not depend on the step.
     std::vector<CardPlace> cards; ///< by rank
@@ -118,6 +121,17 @@ struct StageScene {
     /// are round.
     void message(
         std::size_t index, Mark, const QLineF& path, const QSizeF&, const QString& label, Lifetime);
+    /// Gives the shapes that `draw()` adds a lifetime, during which they move by `shift`.
+    void during(Lifetime lifetime, const auto& draw, const QPointF& shift = {}) {
+        const std::size_t first = shapes.size();
+        if (lifetime.from < lifetime.until)
+            draw();
+        for (std::size_t i = first; i < shapes.size(); ++i) {
+            shapes[i].lifetime = lifetime;
+            if (shift != QPointF())
+                shapes[i].endRect = shapes[i].rect.translated(shift);
+        }
+    }
 
 private:
     /// 0 if the text does not fit.

@@ -2,6 +2,7 @@
 #include "views/portable/scene/scenes.h"
 
 #include "engine/scenario/architectures.h"
+#include "engine/scenario/partition/chunk_map.h"
 #include "engine/scenario/validation/split_validation.h"
 #include "engine/scenario/workload.h"
 
@@ -15,7 +16,6 @@ using SceneFunction = void (*)(StageScene&, const SceneInput&);
 constexpr int maxDetailedWorkers = 32;
 
 SceneFunction sceneFunctionOf(const Scenario& scenario, const SceneContext& context) {
-    using enum ArchitectureKind;
     const int workers = scenario.cluster.workers;
     if (workers < 1 || !supports(scenario, Capability::BuiltInMessages))
         return nullptr;
@@ -32,15 +32,10 @@ SceneFunction sceneFunctionOf(const Scenario& scenario, const SceneContext& cont
         return grid.stages == 1 && grid.tensorRanks > 1 && detailed ? drawTensorScene
                                                                     : drawPipelineScene;
     }
-    if (!detailed || workers == 1)
-        return nullptr;
-    if (shardsState(kind))
-        return drawShardScene;
-    if (kind == Hierarchical && rackSize(scenario) > 1 && rackSize(scenario) < workers
-        && workers % rackSize(scenario) == 0)
-        return drawRackScene;
-    return kind == P2pSharded || topologyOf(kind) == Topology::Hypercube ? drawChunkGridScene
-                                                                         : nullptr;
+    if (showsValues(scenario, context))
+        return drawValuesScene;
+    return detailed && exchangePatternOf(scenario) == ExchangePattern::Racks ? drawRackScene
+                                                                             : nullptr;
 }
 
 } // namespace

@@ -19,6 +19,7 @@ struct SceneInput {
     const RoundSlice& slice;
     const SliceIndex& index;
     const SceneContext& context;
+    const FrameAnnotator* run = nullptr; ///< for numbers, images and eager-SGD's contributions
 };
 
 /// Whether the scenario is drawn as a scene, and not as a network of nodes and links.
@@ -28,13 +29,12 @@ StageScene sceneOf(const SceneInput&, const QRectF& area, double textSize);
 StageScene sceneAtRest(const Scenario&, const SceneContext&, const QRectF& area, double textSize);
 
 // What sceneOf() chooses from, each in a file of its name.
-void drawChunkGridScene(StageScene&, const SceneInput&);
 void drawMemoryScene(StageScene&, const SceneInput&);
 void drawPipelineScene(StageScene&, const SceneInput&);
 void drawRackScene(StageScene&, const SceneInput&);
-void drawShardScene(StageScene&, const SceneInput&);
 void drawTensorScene(StageScene&, const SceneInput&);
 void drawTransformerScene(StageScene&, const SceneInput&);
+void drawValuesScene(StageScene&, const SceneInput&);
 
 /// The right part of the memory scene.
 void drawWeightGrid(StageScene&, const SceneInput&, const QRectF& room);

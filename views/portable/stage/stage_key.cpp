@@ -150,7 +150,7 @@ KeyEntry keyEntry(Contribution contribution) {
 }
 
 KeyEntry sumScaleEntry(int workers) {
-    return {sumScaleSymbol(workers), StageText::tr("chunk passed 1 to %1 workers").arg(workers)};
+    return {sumScaleSymbol(workers), StageText::tr("sum of 1 to %1 gradients").arg(workers)};
 }
 
 KeyEntry cutLinkEntry() {

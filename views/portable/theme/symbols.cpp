@@ -78,6 +78,10 @@ ActivityStyle styleWithIcon(Ink fill, Ink text, std::vector<Polygon> icon) {
     return {fill, text, {{{ink, std::move(icon)}}}};
 }
 
+constexpr std::array<std::uint32_t, 8> lightWorkers{
+    0x7B3FC4, 0x0E978F, 0xE0720F, 0xDB3A88, 0x56991C, 0x8B5A2B, 0x2B3A4A, 0xB08C00};
+constexpr std::array<std::uint32_t, 8> darkWorkers{
+    0xB184F0, 0x2CC7BD, 0xF79A45, 0xF272B0, 0x86C94A, 0xC4925E, 0xC9D3DF, 0xE8C73A};
 constexpr std::array<std::uint32_t, 8> lightSums{
     0xC0D8F1, 0xA5C7EB, 0x87B4E2, 0x68A1D9, 0x4A8ECF, 0x2470B8, 0x175695, 0x0B3A6D};
 constexpr std::array<std::uint32_t, 8> darkSums{
@@ -137,8 +141,14 @@ QColor colorOf(Ink ink, const Theme& theme) {
         return QColor(theme.dark ? 0x112F52 : 0xD4EAFF);
     case Ink::FirstSum:
     case Ink::CompleteSum:
+    case Ink::FirstWorker:
+    case Ink::LastWorker:
         break;
     }
+    if (ink >= Ink::FirstWorker)
+        return QColor(
+            (theme.dark ? darkWorkers
+                        : lightWorkers)[std::size_t(ink) - std::size_t(Ink::FirstWorker)]);
     return QColor(
         (theme.dark ? darkSums : lightSums)[std::size_t(ink) - std::size_t(Ink::FirstSum)]);
 }
@@ -148,6 +158,11 @@ Ink sumInk(int count, int all) {
     if (count <= 0)
         return Ink::Panel;
     return count >= all ? Ink::CompleteSum : Ink(first + steps * (count - 1) / (all - 1));
+}
+
+Ink workerInk(Rank rank, int workers) {
+    constexpr int first = int(Ink::FirstWorker);
+    return first + workers - 1 <= int(Ink::LastWorker) ? Ink(first + rank) : Ink::Secondary;
 }
 
 Ink textOnSum(Ink shade) {

@@ -40,13 +40,16 @@ enum class Ink : std::uint8_t {
     Track,
     Border,
     Setup, ///< painters may replace these two by the colours of the curves
-    Baseline
+    Baseline,
+    FirstWorker, ///< see workerInk()
+    LastWorker = FirstWorker + 7
 };
-inline constexpr std::array<std::string_view, 33> inkNames{"text", "secondary", "panel", "link",
+inline constexpr std::array<std::string_view, 41> inkNames{"text", "secondary", "panel", "link",
     "computing", "on-computing", "sending", "on-sending", "waiting", "on-waiting", "inactive",
     "on-inactive", "straggler", "on-straggler", "stale", "neutral", "forward", "sending-card",
     "gradients", "optimizer-state", "activations", "sum-0", "sum-1", "sum-2", "sum-3", "sum-4",
-    "sum-5", "sum-6", "sum-7", "track", "border", "setup", "baseline"};
+    "sum-5", "sum-6", "sum-7", "track", "border", "setup", "baseline", "worker-0", "worker-1",
+    "worker-2", "worker-3", "worker-4", "worker-5", "worker-6", "worker-7"};
 
 /// Memory has the hue of this architecture on every screen.
 inline constexpr ArchitectureKind memoryHue = ArchitectureKind::Sharded;
@@ -55,6 +58,8 @@ QColor colorOf(Ink, const Theme&);
 /// The shade of a sum of `count` out of `all` gradients. Only a complete sum has the strongest.
 Ink sumInk(int count, int all);
 Ink textOnSum(Ink shade);
+/// Up to eight workers have a colour each.
+Ink workerInk(Rank, int workers);
 /// A chunk shows its count where a complete sum has at most this many gradients.
 inline constexpr int maxCountedSum = 4;
 
