@@ -7234,6 +7234,18 @@
         <source>no run has the settings &quot;%1&quot;</source>
         <translation>kein Lauf hat die Einstellungen „%1“</translation>
     </message>
+    <message>
+        <source>The panel collectives needs a trained ring of four workers.</source>
+        <translation>Die Ansicht collectives braucht einen trainierten Ring aus vier Workern.</translation>
+    </message>
+    <message>
+        <source>Use collectives?play=all, or name a collective, such as ?play=%1.</source>
+        <translation>Verwenden Sie collectives?play=all oder nennen Sie eine Operation, etwa ?play=%1.</translation>
+    </message>
+    <message>
+        <source>The run ends before its first step.</source>
+        <translation>Der Lauf endet vor seinem ersten Schritt.</translation>
+    </message>
 </context>
 <context>
     <name>EpochTimeFigure</name>
@@ -8907,6 +8919,14 @@
         <source>momentum</source>
         <translation>Momentum</translation>
     </message>
+    <message>
+        <source>A collective that copies one worker&apos;s data to all others.</source>
+        <translation>Eine kollektive Operation, die die Daten eines Workers zu allen anderen kopiert.</translation>
+    </message>
+    <message>
+        <source>broadcast</source>
+        <translation>Broadcast</translation>
+    </message>
 </context>
 <context>
     <name>Inspector</name>
@@ -9524,6 +9544,74 @@
         <source>; %1 of %2 classes</source>
         <translation>; %1 von %2 Klassen</translation>
     </message>
+    <message>
+        <source>Each worker passes a complete sum to the next, and keeps a copy.</source>
+        <translation>Jeder Worker gibt eine fertige Summe weiter und behält eine Kopie.</translation>
+    </message>
+    <message>
+        <source>Each worker passes one chunk to the next, which adds its own value.</source>
+        <translation>Jeder gibt einen Chunk weiter, und der nächste addiert seinen Wert.</translation>
+    </message>
+    <message>
+        <source>W0 collects the shards. Nothing is added.</source>
+        <translation>W0 sammelt die Shards. Addiert wird nichts.</translation>
+    </message>
+    <message>
+        <source>W0 sends each worker a different chunk.</source>
+        <translation>W0 sendet jedem Worker einen anderen Chunk.</translation>
+    </message>
+    <message>
+        <source>A number is one real gradient value. The marks show whose gradients it contains.</source>
+        <translation>Eine Zahl ist ein echter Gradientenwert. Die Marken zeigen, wessen Gradienten sie enthält.</translation>
+    </message>
+    <message>
+        <source>Click an arrow to play it. The marks show whose gradients a number contains.</source>
+        <translation>Ein Klick spielt einen Pfeil ab. Die Marken zeigen, wessen Gradienten eine Zahl enthält.</translation>
+    </message>
+    <message>
+        <source>Four different gradients</source>
+        <translation>Vier eigene Gradienten</translation>
+    </message>
+    <message>
+        <source>Each has a shard of the sum</source>
+        <translation>Jeder hat einen Teil der Summe</translation>
+    </message>
+    <message>
+        <source>One has the whole sum</source>
+        <translation>Einer hat die ganze Summe</translation>
+    </message>
+    <message>
+        <source>All have the whole sum</source>
+        <translation>Alle haben die Summe</translation>
+    </message>
+    <message>
+        <source>It starts from the table at the other end of its arrow.</source>
+        <translation>Die Operation beginnt mit der Tabelle am anderen Ende des Pfeils.</translation>
+    </message>
+    <message>
+        <source>%1, hop %2 of %3:</source>
+        <translation>%1, Hop %2 von %3:</translation>
+    </message>
+    <message>
+        <source>In the chunks A to D, %1 has %2.</source>
+        <translation>In den Chunks A bis D hat %1 die Werte %2.</translation>
+    </message>
+    <message>
+        <source>A reduce-scatter leaves each worker with the sum of one chunk, and an allgather gives all sums to everyone. A reduce leaves the sums at one worker, and a broadcast copies them to all. Scatter and gather move chunks from and to one worker. An allreduce leads from the gradients to all sums at all workers.</source>
+        <translation>Nach einem Reduce-Scatter hat jeder Worker die Summe eines Chunks, und ein Allgather gibt allen alle Summen. Nach einem Reduce hat ein Worker die Summen, und ein Broadcast kopiert sie zu allen. Scatter und Gather bewegen Chunks von und zu einem Worker. Ein Allreduce führt von den Gradienten zu allen Summen bei allen Workern.</translation>
+    </message>
+    <message>
+        <source>Seven collectives are the arrows between four tables</source>
+        <translation>Sieben kollektive Operationen als Pfeile zwischen vier Tabellen</translation>
+    </message>
+    <message>
+        <source>Every worker that has the row sends a copy to another.</source>
+        <translation>Jeder Worker, der die Zeile hat, sendet einem anderen eine Kopie.</translation>
+    </message>
+    <message>
+        <source>Whole rows go up a tree, and each receiver adds its own.</source>
+        <translation>Ganze Zeilen laufen einen Baum hinauf, und jeder Empfänger addiert seine.</translation>
+    </message>
 </context>
 <context>
     <name>Lesson</name>
@@ -9542,10 +9630,6 @@
     <message>
         <source>Result of the run</source>
         <translation>Ergebnis des Laufs</translation>
-    </message>
-    <message>
-        <source>lesson %1 of %2</source>
-        <translation>Lektion %1 von %2</translation>
     </message>
     <message>
         <source>en</source>
@@ -9663,6 +9747,14 @@
     <message>
         <source>%1 replicas</source>
         <translation>%1 Replikate</translation>
+    </message>
+    <message>
+        <source>Collective operations</source>
+        <translation>Kollektive Operationen</translation>
+    </message>
+    <message>
+        <source>lesson %1</source>
+        <translation>Lektion %1</translation>
     </message>
 </context>
 <context>
@@ -11241,6 +11333,22 @@
     <message>
         <source>Scripts are disabled in this preview, so the animation repeats some moments of one step. To play the whole run, open the file in a browser. On an iPhone or iPad, the file must be served from a website.</source>
         <translation>In dieser Vorschau sind Skripte deaktiviert, daher wiederholt die Animation einige Momente eines Schritts. Um den ganzen Lauf abzuspielen, öffnen Sie die Datei in einem Browser. Auf einem iPhone oder iPad muss die Datei von einer Website kommen.</translation>
+    </message>
+    <message>
+        <source>Network or values</source>
+        <translation>Netz oder Werte</translation>
+    </message>
+    <message>
+        <source>Picture</source>
+        <translation>Bild</translation>
+    </message>
+    <message>
+        <source>Network</source>
+        <translation>Netz</translation>
+    </message>
+    <message>
+        <source>Values</source>
+        <translation>Werte</translation>
     </message>
 </context>
 <context>
@@ -15186,10 +15294,6 @@
         <translation>fertige Summe</translation>
     </message>
     <message>
-        <source>message</source>
-        <translation>Nachricht</translation>
-    </message>
-    <message>
         <source>stored</source>
         <translation>gespeichert</translation>
     </message>
@@ -15224,54 +15328,6 @@
     <message>
         <source>Gradients</source>
         <translation>Gradienten</translation>
-    </message>
-    <message>
-        <source>Optimizer state</source>
-        <translation>Optimiererzustand</translation>
-    </message>
-    <message>
-        <source>Optimizer</source>
-        <translation>Optimierer</translation>
-    </message>
-    <message>
-        <source>plain SGD has no state to shard</source>
-        <translation>einfaches SGD hat keinen Zustand</translation>
-    </message>
-    <message>
-        <source>own shard</source>
-        <translation>eigener Shard</translation>
-    </message>
-    <message>
-        <source>received</source>
-        <translation>empfangen</translation>
-    </message>
-    <message>
-        <source>unsharded</source>
-        <translation>ohne Sharding</translation>
-    </message>
-    <message>
-        <source>Columns are shards.</source>
-        <translation>Spalten sind Shards.</translation>
-    </message>
-    <message>
-        <source>Rows are layers, columns are shards.</source>
-        <translation>Zeilen: Schichten. Spalten: Shards.</translation>
-    </message>
-    <message>
-        <source>Rows are groups of layers, columns are shards.</source>
-        <translation>Zeilen: Schichtgruppen. Spalten: Shards.</translation>
-    </message>
-    <message>
-        <source>Weights and gradients stay whole.</source>
-        <translation>Gewichte und Gradienten bleiben ganz.</translation>
-    </message>
-    <message>
-        <source>Weights stay whole.</source>
-        <translation>Gewichte bleiben ganz.</translation>
-    </message>
-    <message>
-        <source>Weights are gathered, used and freed.</source>
-        <translation>Gewichte werden gesammelt, benutzt und freigegeben.</translation>
     </message>
     <message>
         <source>weights</source>
@@ -15356,46 +15412,6 @@
     <message>
         <source>Underlined: every second virtual stage. Each one stores its own micro-batches.</source>
         <translation>Unterstrichen: jede zweite virtuelle Stufe. Jede speichert eigene Mikro-Batches.</translation>
-    </message>
-    <message>
-        <source>The mark follows one of the chunks.</source>
-        <translation>Die Marke folgt einem der Chunks.</translation>
-    </message>
-    <message>
-        <source>start</source>
-        <translation>Anfang</translation>
-    </message>
-    <message>
-        <source>hop %1</source>
-        <translation>Hop %1</translation>
-    </message>
-    <message>
-        <source>%1 chunks</source>
-        <translation>%1 Chunks</translation>
-    </message>
-    <message>
-        <source>the gradient of %1, which is sent whole</source>
-        <translation>der Gradient von %1, der ganz gesendet wird</translation>
-    </message>
-    <message>
-        <source>the latest bucket, in %1</source>
-        <translation>der neueste Bucket: %1</translation>
-    </message>
-    <message>
-        <source>the gradient, in %1 of %2</source>
-        <translation>der Gradient: %1 zu %2</translation>
-    </message>
-    <message>
-        <source>Number: gradients summed. Frame: one message.</source>
-        <translation>Zahl: summierte Gradienten. Rahmen: eine Nachricht.</translation>
-    </message>
-    <message>
-        <source>Number: gradients summed.</source>
-        <translation>Zahl: summierte Gradienten.</translation>
-    </message>
-    <message>
-        <source>Frame: one message.</source>
-        <translation>Rahmen: eine Nachricht.</translation>
     </message>
     <message>
         <source>%1 in a ring</source>
@@ -15526,18 +15542,6 @@
         <translation>bis zu %1</translation>
     </message>
     <message>
-        <source>Column: one owner&apos;s tensors, not to scale.</source>
-        <translation>Spalte: die Tensoren eines Besitzers, nicht maßstäblich.</translation>
-    </message>
-    <message>
-        <source>the latest bucket, by owner</source>
-        <translation>der neueste Bucket, nach Besitzer</translation>
-    </message>
-    <message>
-        <source>the latest bucket, which is sent whole</source>
-        <translation>der neueste Bucket, der ganz gesendet wird</translation>
-    </message>
-    <message>
         <source>computing</source>
         <translation>rechnet</translation>
     </message>
@@ -15608,6 +15612,151 @@
     <message>
         <source>This step: %1</source>
         <translation>Dieser Schritt: %1</translation>
+    </message>
+    <message>
+        <source>stored weights</source>
+        <translation>gespeicherte Gewichte</translation>
+    </message>
+    <message>
+        <source>copied weights</source>
+        <translation>kopierte Gewichte</translation>
+    </message>
+    <message>
+        <source>Coloured marks: whose gradients a cell contains.</source>
+        <translation>Farbige Marken: wessen Gradienten eine Zelle enthält.</translation>
+    </message>
+    <message>
+        <source>Blue frame: a message.</source>
+        <translation>Blauer Rahmen: eine Nachricht.</translation>
+    </message>
+    <message>
+        <source>Marks: whose gradients.</source>
+        <translation>Marken: wessen Gradienten.</translation>
+    </message>
+    <message>
+        <source>its batch of %1 images</source>
+        <translation>sein Batch aus %1 Bildern</translation>
+    </message>
+    <message>
+        <source>batch of %1</source>
+        <translation>%1 Bilder</translation>
+    </message>
+    <message>
+        <source>old</source>
+        <comment>weights</comment>
+        <translation>alt</translation>
+    </message>
+    <message>
+        <source>All rows share the server&apos;s one link:</source>
+        <translation>Alle Zeilen teilen sich die eine Verbindung des Servers:</translation>
+    </message>
+    <message>
+        <source>One link for all rows:</source>
+        <translation>Eine Verbindung für alle:</translation>
+    </message>
+    <message>
+        <source>One link:</source>
+        <translation>Eine Verbindung:</translation>
+    </message>
+    <message>
+        <source>chunk</source>
+        <translation>Chunk</translation>
+    </message>
+    <message>
+        <source>Bucket %1 of %2</source>
+        <translation>Bucket %1 von %2</translation>
+    </message>
+    <message>
+        <source>Layer %1 of %2</source>
+        <translation>Schicht %1 von %2</translation>
+    </message>
+    <message>
+        <source>Unit %1 of %2</source>
+        <translation>Einheit %1 von %2</translation>
+    </message>
+    <message>
+        <source>one real weight of each chunk</source>
+        <translation>ein echtes Gewicht je Chunk</translation>
+    </message>
+    <message>
+        <source>one real gradient value of each chunk, %1</source>
+        <translation>ein echter Gradientenwert je Chunk, %1</translation>
+    </message>
+    <message>
+        <source>hop %1 of %2</source>
+        <translation>Hop %1 von %2</translation>
+    </message>
+    <message>
+        <source>Each worker has updated its own shard of the weights, and sends it to all.</source>
+        <translation>Jeder Worker hat seinen Shard der Gewichte aktualisiert und sendet ihn an alle.</translation>
+    </message>
+    <message>
+        <source>Each sends its updated shard to all.</source>
+        <translation>Jeder sendet seinen neuen Shard an alle.</translation>
+    </message>
+    <message>
+        <source>Each worker stores one shard. Computing needs all of them, so it copies the others, and frees them afterwards.</source>
+        <translation>Jeder Worker speichert einen Shard. Zum Rechnen braucht er alle, kopiert die anderen und gibt sie danach frei.</translation>
+    </message>
+    <message>
+        <source>Each stores one shard, and copies the others only while it computes.</source>
+        <translation>Jeder speichert einen Shard und kopiert die anderen nur zum Rechnen.</translation>
+    </message>
+    <message>
+        <source>Each stores one shard, and copies the rest.</source>
+        <translation>Jeder speichert einen Shard, kopiert den Rest.</translation>
+    </message>
+    <message>
+        <source>Baseline, %1</source>
+        <translation>Basis, %1</translation>
+    </message>
+    <message>
+        <source>%1 is late, and adds 0.</source>
+        <translation>%1 ist zu spät und addiert 0.</translation>
+    </message>
+    <message>
+        <source>Its gradient will be discarded.</source>
+        <translation>Sein Gradient wird verworfen.</translation>
+    </message>
+    <message>
+        <source>%1: 0, its gradient is discarded</source>
+        <translation>%1: 0, sein Gradient wird verworfen</translation>
+    </message>
+    <message>
+        <source>Its gradient is kept for a later step.</source>
+        <translation>Sein Gradient folgt in einem späteren Schritt.</translation>
+    </message>
+    <message>
+        <source>Its gradient joins step %1, with age %2.</source>
+        <translation>Sein Gradient folgt in Schritt %1, Alter %2.</translation>
+    </message>
+    <message>
+        <source>%1: 0 now, its gradient in step %2</source>
+        <translation>%1: jetzt 0, sein Gradient in Schritt %2</translation>
+    </message>
+    <message>
+        <source>at %1</source>
+        <translation>bei %1</translation>
+    </message>
+    <message>
+        <source>One gradient value of chunk %1: %2 = %3, summed at %4.</source>
+        <translation>Ein Gradientenwert von Chunk %1: %2 = %3, summiert bei %4.</translation>
+    </message>
+    <message>
+        <source>%1 adds a fresh gradient and a stale one.</source>
+        <translation>%1 addiert einen frischen und einen veralteten.</translation>
+    </message>
+    <message>
+        <source>%1 adds a stale gradient.</source>
+        <translation>%1 addiert einen veralteten Gradienten.</translation>
+    </message>
+    <message>
+        <source>It was missing in step %1, and has age %2.</source>
+        <translation>Er fehlte in Schritt %1 und hat das Alter %2.</translation>
+    </message>
+    <message>
+        <source>%1: from step %2, age %3</source>
+        <translation>%1: aus Schritt %2, Alter %3</translation>
     </message>
 </context>
 <context>
@@ -17008,10 +17157,6 @@
         <translation>tragen zur Summe bei</translation>
     </message>
     <message>
-        <source>chunk passed 1 to %1 workers</source>
-        <translation>Chunk war bei 1 bis %1 Workern</translation>
-    </message>
-    <message>
         <source>the model does not fit, so it cannot be trained</source>
         <translation>das Modell passt nicht und lässt sich nicht trainieren</translation>
     </message>
@@ -17149,6 +17294,10 @@
     <message>
         <source>Simulated step %1: %2</source>
         <translation>Simulierter Schritt %1: %2</translation>
+    </message>
+    <message>
+        <source>sum of 1 to %1 gradients</source>
+        <translation>Summe aus 1 bis %1 Gradienten</translation>
     </message>
 </context>
 <context>
@@ -21403,6 +21552,10 @@ Quadrat: verworfen. Unterstrichen: Ergebnis verworfen. Getönte Spalte: volle Ru
         <source>&amp;Keyboard shortcuts</source>
         <translation>&amp;Tastenkürzel</translation>
     </message>
+    <message>
+        <source>Manual: collectives (allreduce, allgather, broadcast, reduce, scatter)</source>
+        <translation>Handbuch: kollektive Operationen (Allreduce, Allgather, Broadcast, Reduce, Scatter)</translation>
+    </message>
 </context>
 <context>
     <name>ringside::ImportPage</name>
@@ -23133,6 +23286,25 @@ Quadrat: verworfen. Unterstrichen: Ergebnis verworfen. Getönte Spalte: volle Ru
     </message>
 </context>
 <context>
+    <name>ringside::PictureSwitch</name>
+    <message>
+        <source>Values</source>
+        <translation>Werte</translation>
+    </message>
+    <message>
+        <source>Network</source>
+        <translation>Netz</translation>
+    </message>
+    <message>
+        <source>Show the numbers that the messages carry</source>
+        <translation>Die Zahlen zeigen, die die Nachrichten tragen</translation>
+    </message>
+    <message>
+        <source>Show the nodes and their links</source>
+        <translation>Die Knoten und ihre Verbindungen zeigen</translation>
+    </message>
+</context>
+<context>
     <name>ringside::PlaybackBar</name>
     <message>
         <source>Live</source>
@@ -23840,6 +24012,10 @@ Quadrat: verworfen. Unterstrichen: Ergebnis verworfen. Getönte Spalte: volle Ru
     <message>
         <source>Learning or animation</source>
         <translation>Lernen oder Animation</translation>
+    </message>
+    <message>
+        <source>Network or values</source>
+        <translation>Netz oder Werte</translation>
     </message>
 </context>
 <context>
@@ -25441,6 +25617,22 @@ bei %2</translation>
     <message>
         <source>Slides (*.pdf)</source>
         <translation>Folien (*.pdf)</translation>
+    </message>
+    <message>
+        <source>Network</source>
+        <translation>Netz</translation>
+    </message>
+    <message>
+        <source>Values</source>
+        <translation>Werte</translation>
+    </message>
+    <message>
+        <source>Values, if they have numbers</source>
+        <translation>Werte, falls sie Zahlen haben</translation>
+    </message>
+    <message>
+        <source>Pi&amp;cture</source>
+        <translation>Bil&amp;d</translation>
     </message>
 </context>
 <context>

@@ -60,7 +60,7 @@ void ShapedRun::complete(RunRow& run, const EndRow& end, bool wasChanged) const 
     if (end.outcome != Outcome::Finished || wasChanged || run.disturbance != Disturbance::None
         || m_rate.epochSeconds() == 0)
         return;
-    run.shapedModelEpochS = simulatedSteps(m_scenario, run.samples).epochSeconds;
+    run.shapedModelEpochS = simulatedTimes(m_scenario, run.samples).epochSeconds;
     run.shapedEpochS = run.shapedModelEpochS > 0 ? m_rate.epochSeconds() : 0;
 }
 

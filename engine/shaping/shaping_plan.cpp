@@ -50,13 +50,13 @@ Scenario withBandwidthOnly(Scenario scenario) {
 double omittedSeconds(Scenario scenario, std::int64_t samples) {
     if (isEager(scenario.architecture.kind))
         scenario = withoutStragglers(scenario);
-    return std::abs(simulatedSteps(scenario, samples).seconds
-        - simulatedSteps(withBandwidthOnly(scenario), samples).seconds);
+    return std::abs(simulatedTimes(scenario, samples).seconds
+        - simulatedTimes(withBandwidthOnly(scenario), samples).seconds);
 }
 
 /// Gradients must fit into their stated time, and the handling of messages into the time of the
 /// transfers. What nothing can hide must stay within 2 % of a step.
-double slowdownFor(const Scenario& scenario, const SimulatedSteps& sample, double steps) {
+double slowdownFor(const Scenario& scenario, const SimulatedTimes& sample, double steps) {
     const double workers = scenario.cluster.workers;
     const double cores = std::min<double>(usableCores(), workers);
     const auto parameters = static_cast<double>(parameterCount(scenario.model.layers));
@@ -82,7 +82,7 @@ double slowdownFor(const Scenario& scenario, const SimulatedSteps& sample, doubl
 }
 
 /// An idle link passes its first packet at once, and every message has a header.
-double packetShare(const SimulatedSteps& sample, double steps) {
+double packetShare(const SimulatedTimes& sample, double steps) {
     double seconds = 0;
     for (const NodeAccount& node : sample.accounts)
         if (const double bytes = node.bytesSent.value; bytes > 0) {
@@ -119,7 +119,7 @@ Scenario withMeasuringSteps(Scenario scenario) {
     Step steps = std::max<Step>(isUneven ? 20 : 8, 3 * localStepCount(scenario.architecture) + 1);
     // A straggler that nobody waits for needs more rounds to finish enough gradients.
     while (steps < maxSteps
-        && simulatedSteps(withSteps(scenario, steps), assumedSampleCount(scenario)).epochSeconds
+        && simulatedTimes(withSteps(scenario, steps), assumedSampleCount(scenario)).epochSeconds
             == 0)
         steps += steps / 2;
     return withSteps(std::move(scenario), steps);
@@ -132,7 +132,7 @@ ShapingPlan shapingPlan(const Scenario& scenario) {
     const std::int64_t samples = assumedSampleCount(scenario);
     const Scenario shortened = withMeasuringSteps(scenario);
     const auto steps = static_cast<double>(totalSteps(shortened, samples));
-    const SimulatedSteps stated = simulatedSteps(shortened, samples);
+    const SimulatedTimes stated = simulatedTimes(shortened, samples);
     if (steps == 0 || stated.seconds <= 0)
         return plan;
     plan.slowdown = slowdownFor(scenario, stated, steps);

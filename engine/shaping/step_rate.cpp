@@ -38,7 +38,7 @@ double StepRate::epochSeconds() const {
     return m_stepsPerEpoch * static_cast<double>(m_starts.size()) / rate;
 }
 
-SimulatedSteps simulatedSteps(const Scenario& scenario, std::int64_t samples) {
+SimulatedTimes simulatedTimes(const Scenario& scenario, std::int64_t samples) {
     StepRate rate(scenario, samples);
     Simulation simulation(scenario, planOf(scenario, samples, 0, nullptr), nullptr, rate);
     simulation.run();

@@ -29,12 +29,12 @@ private:
     std::vector<std::vector<Time>> m_starts; ///< by worker
 };
 
-struct SimulatedSteps {
+struct SimulatedTimes {
     double epochSeconds = 0; ///< by StepRate
     double seconds = 0;
     std::vector<NodeAccount> accounts;
 };
 /// Simulates the timing of all of the scenario's steps.
-SimulatedSteps simulatedSteps(const Scenario&, std::int64_t samples);
+SimulatedTimes simulatedTimes(const Scenario&, std::int64_t samples);
 
 } // namespace ringside

@@ -328,6 +328,26 @@ def lessons(space: Workspace, path: Path) -> None:
         grab(gui, path)
 
 
+def collectives(space: Workspace, path: Path) -> None:
+    """The last lesson, on its page after the prediction."""
+    with space.gui() as gui:
+        gui.do("action", "Lessons tab")
+        gui.do("key", "Lessons", "End")
+        for button in "Start", "Next", "Skip the question":
+            gui.do("click", button)
+        gui.wait_for("Inspect the run")
+        gui.do("key", "Learning", "Left")
+        grab(gui, path, "LearningView")
+
+
+def values(space: Workspace, path: Path) -> None:
+    space.cli("simulate first-run --architecture ps --record ps.ringside")
+    space.cli("simulate ps.ringside --architecture ring --record run.ringside")
+    space.cli("export run.ringside --what animation --rounds 2 --fps 8 --size 960x520px -o frame.png")
+    frames = sorted(space.folder.glob("frame-*.png"))
+    shutil.copyfile(frames[int(0.43 * len(frames))], path)
+
+
 def what_if(space: Workspace, path: Path) -> None:
     with space.gui() as gui:
         gui.do("action", "What if tab")
@@ -469,7 +489,7 @@ PICTURES: dict[str, Callable[[Workspace, Path], None]] = page_pictures() | {"run
     for make in (window, one_step, faults, side_by_side, seeds, lessons, what_if, scaling, layouts, transformer, python,
                  table_preview, memory, paper_models_measured, animation_families, playground, torchrun,
                  tutorial_one_bucket, tutorial_overlap, tutorial_straggler, class_server, class_straggler, class_eager,
-                 class_price, class_coat, learning_classes, learning_stale, why, measured)}
+                 class_price, class_coat, learning_classes, learning_stale, why, measured, collectives, values)}
 
 
 def reduce_colours(source: Path, target: Path) -> None:

@@ -249,6 +249,7 @@ std::string pageKeys() {
         {PageText::tr("Home, End"), PageText::tr("Go to the start or end of the run")},
         {QStringLiteral("↑ ↓"), PageText::tr("Previous or next row of the timeline")},
         {QStringLiteral("R"), PageText::tr("Repeat the current step")},
+        {QStringLiteral("V"), PageText::tr("Network or values")},
         {QStringLiteral("M"), PageText::tr("Go to the next bookmark")},
         {QStringLiteral("1 2 3 4"), PageText::tr("Speed")}};
     std::string rows;

@@ -329,6 +329,11 @@ void HelpMenu::showPalette() {
         palette->add(tr("Setting: %1").arg(field.labelText()),
             [this, name = field.labelText()] { m_edit->findSetting(name); });
     palette->addMenus(*m_bench.window->menuBar());
+    palette->add(
+        tr("Manual: collectives (allreduce, allgather, broadcast, reduce, scatter)"), [this] {
+            openInDrawer<ManualWindow>(m_bench.tabs->drawer(), 860)
+                .showPage(QStringLiteral("guide/collectives.md"));
+        });
     palette->show();
 }
 

@@ -241,7 +241,7 @@ private slots:
         const Scenario overlapped = withSettings(
             blocking, {"architecture.overlap=within_step", "architecture.buckets=1"});
         const auto seconds = [](const Scenario& scenario) {
-            return simulatedSteps(scenario, assumedSampleCount(scenario)).epochSeconds;
+            return simulatedTimes(scenario, assumedSampleCount(scenario)).epochSeconds;
         };
         QVERIFY(std::abs(seconds(overlapped) / seconds(blocking) - 1) < 1e-3);
     }
@@ -252,7 +252,7 @@ private slots:
         QVERIFY(recorded.points.size() >= 9);
         QVERIFY(!recorded.machine.empty() && recorded.command.starts_with("ringside-cli sweep"));
         for (const RecordedPoints::Point& point : recorded.points) {
-            const double seconds = simulatedSteps(
+            const double seconds = simulatedTimes(
                 withMeasuringSteps(point.scenario), assumedSampleCount(point.scenario))
                                        .epochSeconds;
             QVERIFY(std::abs(seconds / point.modelSeconds - 1) < 1e-3);

@@ -182,7 +182,7 @@ private slots:
         QVERIFY(video.title().startsWith(architectureName(ArchitectureKind(kind))));
         const PageRun page = run.page();
         PageScenes scenes;
-        PageRounds rounds(page, scenes);
+        PageRounds rounds(page, scenes, {});
         QCOMPARE(nlohmann::json::parse(rounds.encode(10))[4].dump(), "[3]"); // the stragglers
         const std::string onPage = scenes.json();
         run.stage.setSlice(run.store.slice(10));

@@ -180,10 +180,10 @@ private slots:
     void aSkippedGradientIsFollowedToItsRound() {
         const TrainedStep step(setupOf(EagerSolo, 4, slow), 0, 8);
         const SendBuffers& buffers = step.steps->annotator.buffers();
-        QCOMPARE(lateGradientNotes(buffers, 0).front().first(),
-            "W3 is late and adds 0. Its gradient is added in round 3, with age 2.");
-        QCOMPARE(lateGradientNotes(buffers, 2).front().first(),
-            "W3 adds the gradient that it began in round 1, with age 2.");
+        QCOMPARE(
+            lateGradientNotes(buffers, 0).front().second, "Its gradient joins step 3, with age 2.");
+        QCOMPARE(lateGradientNotes(buffers, 2).front().second,
+            "It was missing in step 1, and has age 2.");
         QCOMPARE(shapesWith(step.scene(),
                      [](const SceneShape& shape) { return shape.ink == Ink::CompleteSum; }),
             0);
@@ -194,8 +194,7 @@ private slots:
             setupOf(EagerSolo, 4, QString(slow) + "late_gradient=drop"), 0, 8);
         QVERIFY(lateGradientNotes(dropped.steps->annotator.buffers(), 0)
                 .front()
-                .first()
-                .endsWith("discarded."));
+                .second.endsWith("discarded."));
     }
 
     void eachWorkerShowsItsOwnImages() {
@@ -205,7 +204,7 @@ private slots:
             if (shape.kind == SceneShape::Kind::Image
                 && shape.lifetime.contains(step.slice.round.begin))
                 images.insert(shape.text);
-        QCOMPARE(images.size(), 24U);
+        QCOMPARE(images.size(), 12U);
         Scenario own = step.scenario;
         own.data = {.source = DataSource::Idx, .path = "private"};
         QVERIFY(RunValues().images(own, 0, 0, 3).isEmpty());

@@ -372,9 +372,7 @@ QString LessonSource::words() const {
         return QCoreApplication::translate("Lesson", "demonstration, lesson %1 of %2")
             .arg(placeInDemonstration(*this) + 1)
             .arg(demonstrationLessons.size());
-    return number >= 0 ? QCoreApplication::translate("Lesson", "lesson %1 of %2")
-                             .arg(number)
-                             .arg(builtInLessons().size() - 1)
+    return number >= 0 ? QCoreApplication::translate("Lesson", "lesson %1").arg(number)
                        : QFileInfo(file).fileName();
 }
 

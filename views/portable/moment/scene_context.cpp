@@ -88,12 +88,11 @@ bool showsBaselineTable(const Scenario& run, const SceneContext& context) {
 }
 
 double pictureShare(const Scenario& run, const SceneContext& context) {
-    if (showsMemory(run, context)
-        || (showsValues(run, context) && context.picture != Picture::Network))
+    if (showsMemory(run, context))
         return 0.64;
     const bool isSchedule = splitsModel(run.architecture.kind) && hasValidSplit(run)
         && gridOf(run).stages > 1 && supports(run, Capability::Training);
-    return isSchedule ? 0.62 : 0.56;
+    return isSchedule || showsValues(run, context) ? 0.62 : 0.56;
 }
 
 } // namespace ringside

@@ -117,8 +117,8 @@ private:
             const ChunkContent content = cell(message.fromRow, chunk).content;
             message.contents.push_back(
                 transfer.carriesWeights ? ChunkContent{CopiedWeight} : content);
-            if (transfer.scatters && content.kind == Sum)
-                set(message.fromRow, chunk, {SentSum, content.workers}, message.transit.from);
+            if (transfer.scatters)
+                set(message.fromRow, chunk, {}, message.transit.from);
         }
     }
 

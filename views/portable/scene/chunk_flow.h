@@ -14,7 +14,7 @@ struct ChunkContent {
     enum class Kind : std::uint8_t {
         Nothing,
         Sum,
-        SentSum, ///< given up to another node
+        PendingTerm, ///< of a written addition, before it is added
         StoredWeight, ///< of its own shard
         CopiedWeight,
         OldWeight, ///< a copy that is about to be replaced

@@ -79,10 +79,9 @@ void ChunkTable::explain() const {
                 swatchEntry(Ink::Activations, SceneText::tr("copied weights"))});
     else
         m_scene.key.push_back(swatchEntry(Ink::Activations, SceneText::tr("weights")));
-    const QString marks = SceneText::tr("Marks: whose gradients are in a cell."),
-                  frames = SceneText::tr("Blue frame: a message."),
-                  grey = SceneText::tr("Grey: sent away.");
-    m_scene.captions = {marks + u' ' + frames + u' ' + grey, marks + u' ' + frames, marks};
+    const QString marks = SceneText::tr("Coloured marks: whose gradients a cell contains."),
+                  frames = SceneText::tr("Blue frame: a message.");
+    m_scene.captions = {marks + u' ' + frames, marks, SceneText::tr("Marks: whose gradients.")};
 }
 
 /// ZeRO-3 begins with weights in its rows, so its images take the place of the messages.

@@ -55,20 +55,26 @@ std::vector<TableHop> shardHops(bool gathers) {
     return hops;
 }
 
+/// Towards W0, or away from it.
+std::vector<TableHop> treeHops(bool broadcasts) {
+    if (broadcasts) {
+        const QString text
+            = LearningSceneText::tr("Every worker that has the row sends a copy to another.");
+        return {{{{0, 2, 0, 4}}, true, text}, {{{0, 1, 0, 4}, {2, 3, 0, 4}}, true, text}};
+    }
+    const QString text
+        = LearningSceneText::tr("Whole rows go up a tree, and each receiver adds its own.");
+    return {{{{1, 0, 0, 4}, {3, 2, 0, 4}}, false, text}, {{{2, 0, 0, 4}}, false, text}};
+}
+
 /// In the order of collectiveIds.
-std::array<TableCollective, collectiveIds.size()> tableCollectives() {
-    const QString adds
-        = LearningSceneText::tr("Whole rows go up a tree, and each receiver adds its own."),
-        copies = LearningSceneText::tr("Every worker that has the row sends a copy to another.");
+std::vector<TableCollective> tableCollectives() {
     std::vector<TableHop> both = ringHops(false);
     both.append_range(ringHops(true));
-    return {{{OwnGradients, SumInShards, ringHops(false)}, {SumInShards, SumAtAll, ringHops(true)},
-        {OwnGradients, SumAtOne,
-            {{{{1, 0, 0, 4}, {3, 2, 0, 4}}, false, adds}, {{{2, 0, 0, 4}}, false, adds}}},
-        {SumAtOne, SumAtAll,
-            {{{{0, 2, 0, 4}}, true, copies}, {{{0, 1, 0, 4}, {2, 3, 0, 4}}, true, copies}}},
+    return {{OwnGradients, SumInShards, ringHops(false)}, {SumInShards, SumAtAll, ringHops(true)},
+        {OwnGradients, SumAtOne, treeHops(false)}, {SumAtOne, SumAtAll, treeHops(true)},
         {SumAtOne, SumInShards, shardHops(false)}, {SumInShards, SumAtOne, shardHops(true)},
-        {OwnGradients, SumAtAll, both}}};
+        {OwnGradients, SumAtAll, both}};
 }
 
 TableState stateOfTable(TableName name) {

@@ -37,16 +37,18 @@ void ValueCells::drawNumber(
     if (content.workers != 0) {
         texts << signedText(sum(chunk, content.workers));
     } else if (index < weights.size()) { // with decimals, unlike a gradient
-        const QString sign = weights[index] < 0 ? QStringLiteral("−") : QString(),
-                      digits = QLocale().toString(
-                          std::abs(weights[index]) / 1000.0, 'f', ChunkValues::weightDecimals);
-        texts << sign + digits << sign + digits.mid(std::abs(weights[index]) < 1000 ? 1 : 0);
+        const QString sign = weights[index] < 0 ? QStringLiteral("−") : QString();
+        const double size = std::abs(weights[index]) / std::pow(10.0, ChunkValues::weightDecimals);
+        const QString digits = QLocale().toString(size, 'f', ChunkValues::weightDecimals),
+                      fewer = QLocale().toString(size, 'f', 2);
+        texts << sign + digits << sign + digits.mid(size < 1 ? 1 : 0)
+              << sign + fewer.mid(size < 0.995 ? 1 : 0);
     } else {
         return;
     }
     scene.write(box.adjusted(1, 0, -1, 0), texts,
         legibleSize(std::min({0.8 * box.height(), 0.48 * box.width(), maxPixels})),
-        {ink, 0, content.kind != ChunkContent::Kind::SentSum});
+        {ink, 0, content.kind != ChunkContent::Kind::PendingTerm});
     scene.shapes.back().slot = firstSlot == 0 ? 0 : firstSlot + (index << 8) + content.workers;
 }
 
@@ -78,10 +80,14 @@ void ValueCells::drawSum(const QRectF& rect, int chunk, std::uint32_t ofWorkers)
         : !std::has_single_bit(ofWorkers) ? Ink::FirstSum
                                           : workerInk(std::countr_zero(ofWorkers), workers);
     scene.add({.ink = fill, .rect = rect, .strength = std::has_single_bit(ofWorkers) ? tint : 1});
+    // A flat cell has its marks beside the number.
+    const bool isFlat = values && rect.height() < 22 && rect.width() > 56;
     const double height
         = values ? std::clamp(0.24 * rect.height(), 3.0, 10.0) : 0.45 * rect.height();
-    const QRectF number = rect.adjusted(0, 0, 0, -height - 1);
-    drawMarks({rect.left() + 1, number.bottom(), rect.width() - 2, height}, ofWorkers);
+    const QRectF number = isFlat ? columnsOf(rect, 2, 0) : rect.adjusted(0, 0, 0, -height - 1);
+    drawMarks(isFlat ? columnsOf(rect, 2, 1).adjusted(0, 2, -2, -2)
+                     : QRectF(rect.left() + 1, number.bottom(), rect.width() - 2, height),
+        ofWorkers);
     drawNumber(number, chunk, {ChunkContent::Kind::Sum, ofWorkers},
         count == workers ? textOnSum(fill) : Ink::Text);
 }
@@ -91,7 +97,7 @@ void ValueCells::draw(const QRectF& rect, int chunk, const ChunkContent& content
     switch (content.kind) {
     case Sum:
         return drawSum(rect, chunk, content.workers);
-    case SentSum:
+    case PendingTerm:
         return drawNumber(rowsOf(rect, 1, 0.12, 0.76), chunk, content, Ink::OnInactive);
     case StoredWeight:
         scene.box(rect, Ink::Gradients);

@@ -12,6 +12,8 @@
 
 #include <algorithm>
 #include <cmath>
+#include <map>
+#include <utility>
 
 namespace ringside {
 
@@ -41,26 +43,29 @@ public:
     QRectF cell(int row, int chunk) const {
         const int column = columnOf(chunk);
         return m_map.sendsWholeGroups() ? inset(row, column, 1, 0.86)
-                                        : inset(row, 2 * column, 1.04, 0.86);
+                                        : inset(row, 2 * column, m_cellSlots, 0.86);
     }
     QRectF lane(int row, int chunk, bool upward) const {
         const int column = columnOf(chunk),
                   blocks = upward ? slotsOf(m_map) / m_map.chunks() - 1 : 1;
         return m_map.sendsWholeGroups()
             ? inset(row, blocks * m_map.chunks() + 0.3 + 0.9 * column, 0.96, 0.78)
-            : inset(row, 2 * column + 1.02, 0.96, 0.78);
+            : inset(row, 2 * column + m_cellSlots - 0.02, 2 - m_cellSlots, 0.78);
     }
 
 private:
-    QRectF inset(int row, double firstSlot, double width, double height) const {
+    /// Low rows leave almost no gap.
+    QRectF inset(int row, double firstSlot, double width, double share) const {
         const QRectF box = columnsOf(band(row), slotsOf(m_map), firstSlot, width);
+        const double height = std::max(share * box.height(), std::min(0.95 * box.height(), 22.0));
         return centredOn(box.center(),
             {box.width() - std::min(2.0, box.width() / 10),
-                std::min(height * box.height(), 1.3 * height * m_row.width() / slotsOf(m_map))});
+                std::min(height, 1.3 * share * m_row.width() / slotsOf(m_map))});
     }
 
     const ChunkMap& m_map;
     int m_workers, m_shift;
+    double m_cellSlots = m_workers > 8 ? 1.45 : 1.04; ///< messages without numbers need less
     QRectF m_row;
 };
 
@@ -73,7 +78,8 @@ class ValueTable {
 public:
     struct Side {
         QRectF room;
-        QString name; ///< empty for a table that stands alone
+        QString name;
+        bool isOneOfTwo = false;
         int number = 0, shift = 0;
         const ChunkValues* values = nullptr;
     };
@@ -90,8 +96,8 @@ public:
         for (const Link& link : linksOf(m_input.scenario))
             m_scene.lanes.try_emplace(link, m_table.laneOf(link));
         drawColumnNames();
-        m_scene.write(
-            lineAt(m_side.room.top()), {m_side.name}, m_scene.textSize, {Ink::Text, -1, true});
+        m_scene.write(lineAt(m_side.room.top()), {m_side.name + u':'}, m_scene.textSize,
+            {Ink::Text, -1, true});
         for (const ChunkExchange& exchange : m_table.exchanges())
             drawExchange(exchange);
         if (m_input.run && !m_input.slice.empty() && isEager(m_input.index.kind))
@@ -118,7 +124,7 @@ private:
         const double pitch = std::clamp(
             hasSum ? (free - 6) / (rows + 0.85) : free / rows, 1.0, 4.2 * m_scene.textSize);
         const double textSize
-            = std::exchange(m_scene.textSize, m_side.name.isEmpty() ? m_scene.textSize : 12);
+            = std::exchange(m_scene.textSize, m_side.isOneOfTwo ? 13 : m_scene.textSize);
         const QRectF cells = placeWorkerRows(
             m_scene, m_input.scenario, {room.topLeft(), QSizeF(room.width(), pitch * m_workers)});
         m_scene.textSize = textSize;
@@ -180,29 +186,51 @@ private:
                 + QStringLiteral(": ");
         const QString plain = group
             + (exchange.gathersWeights ? SceneText::tr("weights") : SceneText::tr("gradients"));
-        if (!values)
+        if (!values || (exchange.gathersWeights && m_side.isOneOfTwo))
             return {plain};
         if (exchange.gathersWeights)
             return {group + SceneText::tr("one real weight of each chunk"), plain};
-        const QString unit = QLocale().toString(std::pow(10.0, -values->decimals), 'g', 12);
-        return {group + SceneText::tr("one real gradient value of each chunk, × %1").arg(unit),
-            plain + QStringLiteral(" × ") + unit, plain};
+        const QString unit
+            = QStringLiteral("× ") + QLocale().toString(std::pow(10.0, -values->decimals), 'g', 12);
+        const QStringList texts{
+            group + SceneText::tr("one real gradient value of each chunk, %1").arg(unit),
+            plain + u' ' + unit, group + unit, unit};
+        return texts.mid(m_side.isOneOfTwo ? 1 : 0);
+    }
+
+    /// The titles of the other architectures count their hops themselves.
+    void drawHops(const ChunkExchange& exchange) const {
+        std::map<int, Lifetime> hops;
+        for (const ChunkExchange::Message& message : exchange.messages)
+            if (const Lifetime transit = message.transit;
+                !hops.try_emplace(message.transfer.hop, transit).second)
+                hops[message.transfer.hop].until
+                    = std::max(hops[message.transfer.hop].until, transit.until);
+        Time free;
+        for (int number = 0; const auto& [hop, time] : hops) {
+            const QString count = SceneText::tr("hop %1 of %2").arg(++number).arg(hops.size());
+            const QString phase = hop < m_workers - 1 ? SceneText::tr("reduce-scatter")
+                                                      : SceneText::tr("allgather");
+            m_scene.during(exchange.shown.within(time).within(
+                               {std::exchange(free, std::max(free, time.until))}),
+                [&] {
+                    m_scene.write(lineAt(m_side.room.top()),
+                        {m_side.isOneOfTwo ? count : phase + QStringLiteral(", ") + count, count},
+                        m_scene.textSize, {Ink::Sending, 1, true, TextStyle::Flow::Continues});
+                });
+        }
     }
 
     void drawExchange(const ChunkExchange& exchange) const {
         const ValueCells cells = m_table.cellsOf(exchange.group);
+        if (m_map.pattern() == ExchangePattern::Ring)
+            drawHops(exchange);
         m_scene.during(exchange.shown, [&] {
-            const bool isAlone = m_side.name.isEmpty();
-            QStringList heading = headingOf(exchange, cells.values);
-            if (isAlone)
-                std::ranges::transform(
-                    heading, heading.begin(), [](const QString& text) { return capital(text); });
-            m_scene.write(lineAt(m_side.room.top()), heading, m_scene.textSize,
-                {Ink::Text, -1, isAlone,
-                    isAlone ? TextStyle::Flow::Starts : TextStyle::Flow::Continues});
+            m_scene.write(lineAt(m_side.room.top()), headingOf(exchange, cells.values),
+                m_scene.textSize, {Ink::Text, -1, false, TextStyle::Flow::Continues});
             m_scene.shapes.back().slot = cells.firstSlot + (2U << 24)
-                + 2 * std::uint64_t(exchange.group) + exchange.gathersWeights
-                + (isAlone ? 1U << 23 : 0);
+                + 4 * std::uint64_t(exchange.group) + (exchange.gathersWeights ? 2 : 0)
+                + m_side.isOneOfTwo;
         });
         if (m_sumLine.isEmpty())
             return;
@@ -229,16 +257,21 @@ private:
     }
 
     void drawLateGradients() const {
-        const RoundRow& round = m_input.slice.round;
-        const std::vector<QStringList> notes
-            = lateGradientNotes(m_input.run->buffers(), round.step);
-        for (int line = 0; line < std::min(m_noteLines, int(notes.size())); ++line)
-            m_scene.during({}, [&] {
-                m_scene.write(lineAt(m_sumLine.bottom() + line * m_line), notes[std::size_t(line)],
-                    m_scene.textSize, {Ink::Straggler, -1, true});
-                m_scene.shapes.back().slot
-                    = m_table.cellsOf(0).firstSlot + (3U << 24) + std::uint64_t(line);
-            });
+        const std::vector<LateGradientNote> notes
+            = lateGradientNotes(m_input.run->buffers(), m_input.slice.round.step);
+        std::vector<QStringList> lines;
+        lines.reserve(2);
+        for (const auto& [first, second, brief] : notes)
+            lines.push_back({first + u' ' + second, brief});
+        const bool wraps = notes.size() == 1 && m_noteLines == 2;
+        if (wraps)
+            lines = {{notes.front().first}, {notes.front().second}};
+        for (int line = 0; line < std::min(m_noteLines, int(lines.size())); ++line) {
+            m_scene.write(lineAt(m_sumLine.bottom() + 2 + line * m_line), lines[std::size_t(line)],
+                m_scene.textSize, {Ink::Straggler, -1, true});
+            m_scene.shapes.back().slot
+                = m_table.cellsOf(0).firstSlot + (3U << 24) + std::uint64_t(line + (wraps ? 2 : 0));
+        }
     }
 
     StageScene& m_scene;
@@ -297,7 +330,7 @@ void drawBaseline(
     const SceneInput input{
         baseline, slice, index, context, known > 0 ? &steps->annotator : nullptr};
     side.values = step < known && !slice.empty() ? steps->annotator.values().of(step) : nullptr;
-    StageScene table{side.room, scene.textSize};
+    StageScene table{scene.area, scene.textSize};
     table.cards.resize(std::size_t(baseline.cluster.workers) + std::size_t(serverCount(baseline)));
     ValueTable(table, input, side).draw();
     drawBaselineCards(table, input);
@@ -314,10 +347,11 @@ void drawBaseline(
 } // namespace
 
 void drawValuesScene(StageScene& scene, const SceneInput& input) {
-    constexpr double minSlot = 30, gutter = 74, gap = 22;
+    constexpr double minSlot = 30, gutter = 78, gap = 22;
     const ChunkMap map(input.scenario);
     ValueTable::Side side{
         .room = scene.area.adjusted(0, 0, map.pattern() == ExchangePattern::Peers ? -8 : 0, -2),
+        .name = capital(architectureShortName(input.scenario)),
         .shift = showsDiagonal(map),
         .values = input.run && !input.slice.empty()
             ? valuesOfStep(input.slice.round, input.run->values(), input.context)
@@ -330,19 +364,19 @@ void drawValuesScene(StageScene& scene, const SceneInput& input) {
         if (slot >= minSlot && rackSize(input.scenario) >= input.scenario.cluster.workers
             && rackSize(*baseline) >= baseline->cluster.workers) {
             const double width = gutter + slot * ValueGrid::slotsOf(other), left = side.room.left();
-            const QString name = capital(architectureShortName(input.scenario)),
-                          otherName = architectureShortName(*baseline);
-            const bool isSame = name == capital(otherName);
+            const QString otherName = architectureShortName(*baseline);
+            const bool isSame = side.name == capital(otherName);
             side.shift = showsDiagonal(map) && showsDiagonal(other);
             drawBaseline(scene, input, *baseline,
                 {{side.room.topLeft(), QSizeF(width, side.room.height())},
                     isSame ? SceneText::tr("Baseline")
-                           : SceneText::tr("Baseline: %1").arg(otherName),
-                    1, side.shift});
+                           : SceneText::tr("Baseline, %1").arg(otherName),
+                    true, 1, side.shift});
             scene.box(
                 {left + width + gap / 2, side.room.top(), 1, side.room.height()}, Ink::Border);
             side.room.adjust(width + gap, 0, 0, 0);
-            side.name = isSame ? SceneText::tr("This setup") : name;
+            side.name = isSame ? SceneText::tr("This setup") : side.name;
+            side.isOneOfTwo = true;
         }
     }
     ValueTable(scene, input, side).draw();

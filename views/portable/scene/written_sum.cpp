@@ -31,23 +31,23 @@ std::vector<ChunkExchange::Cell> growingSums(const ChunkExchange& exchange, int 
     return sums;
 }
 
-QStringList skippedNote(const SendBuffers& buffers, Step round, Rank rank) {
+LateGradientNote skippedNote(const SendBuffers& buffers, Step round, Rank rank) {
     const Scenario& scenario = buffers.scenario();
     const QString name = shortName(rank, scenario.cluster.workers);
-    const QString zero = SceneText::tr("%1 is late and adds 0.").arg(name) + u' ';
+    const QString zero = SceneText::tr("%1 is late, and adds 0.").arg(name);
     const SendBuffers::Taken* next = buffers.nextTaken(round, rank);
     // A gradient from newer weights is not the one that is missing here.
     if (scenario.architecture.lateGradient == LateGradient::Drop
         || (next && next->round - next->ages.front() > round))
-        return {zero + SceneText::tr("Its gradient will be discarded."),
-            SceneText::tr("%1: discarded").arg(name)};
+        return {zero, SceneText::tr("Its gradient will be discarded."),
+            SceneText::tr("%1: 0, its gradient is discarded").arg(name)};
     if (!next)
-        return {zero + SceneText::tr("Its gradient is kept for a later round."), zero.trimmed()};
-    return {zero
-            + SceneText::tr("Its gradient is added in round %1, with age %2.")
-                .arg(next->round + 1)
-                .arg(next->ages.front()),
-        SceneText::tr("%1: 0 now, its gradient in round %2").arg(name).arg(next->round + 1)};
+        return {zero, SceneText::tr("Its gradient is kept for a later step."), zero};
+    return {zero,
+        SceneText::tr("Its gradient joins step %1, with age %2.")
+            .arg(next->round + 1)
+            .arg(next->ages.front()),
+        SceneText::tr("%1: 0 now, its gradient in step %2").arg(name).arg(next->round + 1)};
 }
 
 } // namespace
@@ -85,7 +85,7 @@ QString drawWrittenSum(const ValueCells& cells, const ChunkExchange& exchange, i
         const Time at = added == sums.end() ? Time::max() : added->lifetime.from;
         using enum ChunkContent::Kind;
         for (const auto& [kind, lifetime] :
-            {std::pair(SentSum, Lifetime{exchange.ready[std::size_t(rank)], at}), {Sum, {at}}})
+            {std::pair(PendingTerm, Lifetime{exchange.ready[std::size_t(rank)], at}), {Sum, {at}}})
             scene.during(lifetime.within(exchange.shown),
                 [&] { cells.draw(termBox(rank), chunk, {kind, 1U << rank}); });
         terms << (cells.values ? signedText(cells.sum(chunk, 1U << rank)) : QString());
@@ -105,26 +105,24 @@ QString drawWrittenSum(const ValueCells& cells, const ChunkExchange& exchange, i
             shortName(sums.back().row, workers));
 }
 
-std::vector<QStringList> lateGradientNotes(const SendBuffers& buffers, Step round) {
+std::vector<LateGradientNote> lateGradientNotes(const SendBuffers& buffers, Step round) {
     const int workers = buffers.scenario().cluster.workers;
-    std::vector<QStringList> notes(2);
+    std::vector<LateGradientNote> notes(2);
     for (Rank rank = 0; rank < workers; ++rank) {
         const SendBuffers::Taken* taken = buffers.takenBy(round, rank);
         const QString name = shortName(rank, workers);
         if (taken && taken->ages.empty())
             notes[0] = skippedNote(buffers, round, rank);
         else if (const int age = taken ? taken->ages.front() : 0; age > 0)
-            notes[1] = {
-                (taken->fresh ? SceneText::tr("%1 adds a fresh gradient, and the one that it began "
-                                              "in round %2, with age %3.")
-                              : SceneText::tr(
-                                    "%1 adds the gradient that it began in round %2, with age %3."))
-                    .arg(name)
+            notes[1] = {(taken->fresh ? SceneText::tr("%1 adds a fresh gradient and a stale one.")
+                                      : SceneText::tr("%1 adds a stale gradient."))
+                            .arg(name),
+                SceneText::tr("It was missing in step %1, and has age %2.")
                     .arg(round - age + 1)
                     .arg(age),
-                SceneText::tr("%1: from round %2, age %3").arg(name).arg(round - age + 1).arg(age)};
+                SceneText::tr("%1: from step %2, age %3").arg(name).arg(round - age + 1).arg(age)};
     }
-    std::erase(notes, QStringList());
+    std::erase_if(notes, [](const LateGradientNote& note) { return note.first.isEmpty(); });
     return notes;
 }
 

@@ -12,8 +12,11 @@ class SendBuffers;
 QString drawWrittenSum(
     const ValueCells&, const ChunkExchange&, int chunk, const QString& name, const QRectF& line);
 
-/// Says where one missing gradient of an eager-SGD round goes, and where one stale gradient comes
-/// from. Each has a sentence, with a shorter wording.
-std::vector<QStringList> lateGradientNotes(const SendBuffers&, Step round);
+/// Two sentences, and a short text in place of both.
+struct LateGradientNote {
+    QString first, second, brief;
+};
+/// Where one missing gradient of an eager-SGD round goes, and where one stale gradient comes from.
+std::vector<LateGradientNote> lateGradientNotes(const SendBuffers&, Step round);
 
 } // namespace ringside
