@@ -9749,12 +9749,12 @@
         <translation>%1 Replikate</translation>
     </message>
     <message>
-        <source>Collective operations</source>
-        <translation>Kollektive Operationen</translation>
-    </message>
-    <message>
         <source>lesson %1</source>
         <translation>Lektion %1</translation>
+    </message>
+    <message>
+        <source>Supplement</source>
+        <translation>Ergänzung</translation>
     </message>
 </context>
 <context>

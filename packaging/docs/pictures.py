@@ -337,6 +337,7 @@ def collectives(space: Workspace, path: Path) -> None:
             gui.do("click", button)
         gui.wait_for("Inspect the run")
         gui.do("key", "Learning", "Left")
+        gui.do("key", "Learning", "Right")
         grab(gui, path, "LearningView")
 
 

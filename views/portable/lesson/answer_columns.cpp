@@ -153,6 +153,8 @@ void ColumnMaker::addRun(
 } // namespace
 
 AnswerColumns columnsOf(PreparedLesson& lesson, const LessonQuestion& question) {
+    if (lesson.picture(Act::Situation).panel == "collectives") // the question is about its cells
+        return {};
     return ColumnMaker(lesson, question).make();
 }
 

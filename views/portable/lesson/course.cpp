@@ -30,8 +30,7 @@ std::vector<LessonChapter> lessonChapters() {
         {QCoreApplication::translate("Lesson", "Asynchronous training"),
             lessonIndex("stale-gradients")},
         {QCoreApplication::translate("Lesson", "Final task"), lessonIndex("fit-then-faster")},
-        {QCoreApplication::translate("Lesson", "Collective operations"),
-            lessonIndex("collectives")},
+        {QCoreApplication::translate("Lesson", "Supplement"), lessonIndex("collectives")},
     };
 }
 

@@ -321,7 +321,8 @@ QString PreparedLesson::words(const LessonQuestion& question, const GivenAnswer&
             number.value = value;
             words += QString::fromStdString(lessonNumber(number));
             if (question.kind == QuestionKind::Number && number.sameUnit({0}))
-                words.back() += QChar(0xa0) + unitBehind(plain(question.after));
+                words.back()
+                    = (words.back() + QChar(0xa0) + unitBehind(plain(question.after))).trimmed();
         }
     return words.join(QStringLiteral(", "));
 }

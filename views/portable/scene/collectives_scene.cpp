@@ -155,7 +155,7 @@ private:
             m_scene.write({column.left(), table.top() - line, column.width(), line},
                 {chunkLetter(i)}, 15, {});
             for (int k = 0; k < tableWorkers; ++k)
-                m_scene.box(cellOf(name, i, k), Ink::Inactive);
+                m_scene.box(cellOf(name, i, k), Ink::Track);
         }
     }
 

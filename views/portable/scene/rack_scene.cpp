@@ -38,7 +38,7 @@ private:
     /// More than two racks form a ring, whose last link leaves at the right and returns at the
     /// left.
     QRectF rackOf(int rack) const {
-        const double gap = isPair() ? 1.1 : 0.3; // in widths of a rack
+        const double gap = isPair() ? 1.0 : 0.3; // in widths of a rack
         const QRectF room = m_scene.area.adjusted(0, isPair() ? 0 : m_line, 0, -2);
         return columnsOf(room, m_racks + gap * (isPair() ? 1 : m_racks),
             rack * (1 + gap) + (isPair() ? 0 : gap / 2));
@@ -52,14 +52,16 @@ private:
     double cardColumn() const {
         const QRectF row = rowOf(0);
         const bool hasNames = row.width() > 2 * cardWidth(m_scene);
-        return hasNames ? cardWidth(m_scene) : std::min(0.3 * row.width(), row.height());
+        return hasNames ? std::min(cardWidth(m_scene), 62.0)
+                        : std::min(0.3 * row.width(), row.height());
     }
-    /// A chunk's column has its cell, and then its lane. A worker sums the chunk after its place.
+    /// A chunk's column has its cell and, if it is wide enough, a lane beside that. A worker sums
+    /// the chunk after its place.
     QRectF placeOf(Rank rank, int chunk, bool isLane) const {
         const QRectF column = columnsOf(
             rowOf(rank).adjusted(cardColumn() + 4, 0, 0, 0), m_size, (chunk + m_size - 1) % m_size);
-        const QRectF box
-            = isLane ? columnsOf(column, 1, 0.54, 0.46) : columnsOf(column, 1, 0, 0.54);
+        const double share = column.width() < 56 ? 0.9 : 0.52;
+        const QRectF box = columnsOf(column, 1, isLane ? 1 - share : 0, share);
         return centredOn(
             box.center(), {0.94 * box.width(), std::min(0.84 * box.height(), 1.2 * box.width())});
     }

@@ -42,25 +42,27 @@ public:
     }
     QRectF cell(int row, int chunk) const {
         const int column = columnOf(chunk);
-        return m_map.sendsWholeGroups() ? inset(row, column, 1, 0.86)
-                                        : inset(row, 2 * column, m_cellSlots, 0.86);
+        return m_map.sendsWholeGroups() ? inset(row, column, 0, 1, 0.86)
+                                        : inset(row, 2 * column, 0, m_cellSlots, 0.86);
     }
     QRectF lane(int row, int chunk, bool upward) const {
         const int column = columnOf(chunk),
                   blocks = upward ? slotsOf(m_map) / m_map.chunks() - 1 : 1;
         return m_map.sendsWholeGroups()
-            ? inset(row, blocks * m_map.chunks() + 0.3 + 0.9 * column, 0.96, 0.78)
-            : inset(row, 2 * column + m_cellSlots - 0.02, 2 - m_cellSlots, 0.78);
+            ? inset(row, blocks * m_map.chunks() + 0.3 + 0.9 * column, 0, 0.96, 0.78)
+            : inset(row, 2 * column, m_cellSlots, 1.98 - m_cellSlots, 0.78);
     }
 
 private:
-    /// Low rows leave almost no gap.
-    QRectF inset(int row, double firstSlot, double width, double share) const {
-        const QRectF box = columnsOf(band(row), slotsOf(m_map), firstSlot, width);
+    /// Low rows leave almost no gap. Wide columns leave one after their lanes.
+    QRectF inset(int row, double column, double offset, double width, double share) const {
+        const double slot = m_row.width() / slotsOf(m_map),
+                     used = slot > 60 && !m_map.sendsWholeGroups() ? 0.86 : 1;
+        const QRectF box
+            = columnsOf(band(row), slotsOf(m_map), column + used * offset, used * width);
         const double height = std::max(share * box.height(), std::min(0.95 * box.height(), 22.0));
         return centredOn(box.center(),
-            {box.width() - std::min(2.0, box.width() / 10),
-                std::min(height, 1.3 * share * m_row.width() / slotsOf(m_map))});
+            {box.width() - std::min(2.0, box.width() / 10), std::min(height, 1.3 * share * slot)});
     }
 
     const ChunkMap& m_map;
@@ -122,7 +124,7 @@ private:
         const double free = room.height() - m_noteLines * m_line;
         const bool hasSum = m_workers <= 8 && free - minPitch * rows > 28;
         const double pitch = std::clamp(
-            hasSum ? (free - 6) / (rows + 0.85) : free / rows, 1.0, 4.2 * m_scene.textSize);
+            hasSum ? (free - 6) / (rows + 0.85) : free / rows, 1.0, 6 * m_scene.textSize);
         const double textSize
             = std::exchange(m_scene.textSize, m_side.isOneOfTwo ? 13 : m_scene.textSize);
         const QRectF cells = placeWorkerRows(
@@ -138,7 +140,7 @@ private:
         if (servers > 0)
             placeServers(servers);
         m_sumLine = {m_side.room.left(), room.top() + rows * pitch + 6, m_side.room.width(),
-            hasSum ? std::min(0.8 * pitch, 2.4 * m_scene.textSize) : 0};
+            hasSum ? std::min(0.8 * pitch, 3 * m_scene.textSize) : 0};
     }
 
     void placeServers(int servers) {
