@@ -15703,36 +15703,8 @@
         <translation>Jeder speichert einen Shard und kopiert die anderen nur zum Rechnen.</translation>
     </message>
     <message>
-        <source>Each stores one shard, and copies the rest.</source>
-        <translation>Jeder speichert einen Shard, kopiert den Rest.</translation>
-    </message>
-    <message>
         <source>Baseline, %1</source>
         <translation>Basis, %1</translation>
-    </message>
-    <message>
-        <source>%1 is late, and adds 0.</source>
-        <translation>%1 ist zu spät und addiert 0.</translation>
-    </message>
-    <message>
-        <source>Its gradient will be discarded.</source>
-        <translation>Sein Gradient wird verworfen.</translation>
-    </message>
-    <message>
-        <source>%1: 0, its gradient is discarded</source>
-        <translation>%1: 0, sein Gradient wird verworfen</translation>
-    </message>
-    <message>
-        <source>Its gradient is kept for a later step.</source>
-        <translation>Sein Gradient folgt in einem späteren Schritt.</translation>
-    </message>
-    <message>
-        <source>Its gradient joins step %1, with age %2.</source>
-        <translation>Sein Gradient folgt in Schritt %1, Alter %2.</translation>
-    </message>
-    <message>
-        <source>%1: 0 now, its gradient in step %2</source>
-        <translation>%1: jetzt 0, sein Gradient in Schritt %2</translation>
     </message>
     <message>
         <source>at %1</source>
@@ -15743,20 +15715,56 @@
         <translation>Ein Gradientenwert von Chunk %1: %2 = %3, summiert bei %4.</translation>
     </message>
     <message>
-        <source>%1 adds a fresh gradient and a stale one.</source>
-        <translation>%1 addiert einen frischen und einen veralteten.</translation>
+        <source>W0 sums chunk A, W1 chunk B, and so on. </source>
+        <translation>W0 summiert Chunk A, W1 Chunk B und so weiter. </translation>
     </message>
     <message>
-        <source>%1 adds a stale gradient.</source>
-        <translation>%1 addiert einen veralteten Gradienten.</translation>
+        <source>Chunks per worker: %1 by adding, then %2 by copying.</source>
+        <translation>Chunks je Worker: %1 durch Addieren, dann %2 durch Kopieren.</translation>
     </message>
     <message>
-        <source>It was missing in step %1, and has age %2.</source>
-        <translation>Er fehlte in Schritt %1 und hat das Alter %2.</translation>
+        <source>The late gradient of %1 is discarded.</source>
+        <translation>Der späte Gradient von %1 wird verworfen.</translation>
     </message>
     <message>
-        <source>%1: from step %2, age %3</source>
-        <translation>%1: aus Schritt %2, Alter %3</translation>
+        <source>%1 keeps its late gradient for later.</source>
+        <translation>%1 behält den späten Gradienten für später.</translation>
+    </message>
+    <message>
+        <source>Step %1 adds the gradient that %2 computed from the weights of step %3: its age is %4.</source>
+        <translation>Schritt %1 addiert den Gradienten, den %2 mit den Gewichten aus Schritt %3 berechnet hat: Alter %4.</translation>
+    </message>
+    <message>
+        <source>Step %1 adds %2&apos;s gradient of step %3: age %4.</source>
+        <translation>Schritt %1 addiert %2 aus Schritt %3: Alter %4.</translation>
+    </message>
+    <message>
+        <source>%2: step %3 → %1, age %4</source>
+        <translation>%2: Schritt %3 → %1, Alter %4</translation>
+    </message>
+    <message>
+        <source>stale</source>
+        <translation>veraltet</translation>
+    </message>
+    <message>
+        <source>step %1</source>
+        <translation>Schritt %1</translation>
+    </message>
+    <message>
+        <source>%1 split and add: %2 → %3 chunks each</source>
+        <translation>%1 teilen und addieren: je %2 → %3 Chunks</translation>
+    </message>
+    <message>
+        <source>%1 copy: %2 → %3 chunks each</source>
+        <translation>%1 kopieren: je %2 → %3 Chunks</translation>
+    </message>
+    <message>
+        <source>One shard is stored. Copies are freed after use.</source>
+        <translation>Ein Shard bleibt. Kopien werden wieder freigegeben.</translation>
+    </message>
+    <message>
+        <source>so far</source>
+        <translation>bisher</translation>
     </message>
 </context>
 <context>

@@ -193,6 +193,7 @@ class Lecture(unittest.TestCase):
         pointer = self.pointer
         pointer.choose("Architecture", "Parameter server")
         pointer.click("Run")
+        pointer.press("F4")
         pointer.press("F11")
         self.shows(r"^2\.6\d s per epoch")
         pointer.click("Why?")
@@ -255,6 +256,7 @@ class Lecture(unittest.TestCase):
         pointer = self.pointer
         pointer.click("Run")
         self.shows("per epoch")
+        pointer.press("F4")
         (x0, y0), (x1, y1) = pointer.locate("Animation", 0), pointer.locate("Animation", 1)
         pointer.move(((x0 + x1) // 2 + 1, (y0 + y1) // 2), rest_s=0, steps=1)
         pointer.move(((x0 + x1) // 2, (y0 + y1) // 2), rest_s=2, steps=1)

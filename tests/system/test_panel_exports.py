@@ -18,7 +18,8 @@ class PanelExports(Case):
         self.cli("export ring.ringside --what animation --rounds 2..3 --timeline --to slides.pdf")
         slides = (self.folder / "slides.pdf").read_bytes()
         self.assertEqual(len(re.findall(rb"/Type /Page\b", slides)), 2 * 8)  # computing, six hops, the sum
-        self.assertNotIn(b"/Subtype /Image", slides)
+        sizes = re.findall(rb"/Subtype /Image\s+/Width (\d+)\s+/Height (\d+)", slides)
+        self.assertEqual(set(sizes), {(b"14", b"14")})  # only the images of the batches
 
     def test_slides_of_two_runs_stop_for_both(self):
         self.cli("simulate first-run --set steps=2 --record ring.ringside")

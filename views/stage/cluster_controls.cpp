@@ -82,6 +82,8 @@ ClusterControls::ClusterControls(StageView* stage, std::function<OrderMenuState(
         m_state().setLinkSpeed(node, bitsPerS);
         refresh();
     });
+    for (QWidget* before = stage; QToolButton* button : findChildren<QToolButton*>())
+        setTabOrder(std::exchange(before, button), button); // ahead of the stage's own buttons
     m_factsTimer.setInterval(factsIntervalMs);
     connect(&m_factsTimer, &QTimer::timeout, this, &ClusterControls::refresh);
     m_delay.setSingleShot(true);

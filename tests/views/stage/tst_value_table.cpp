@@ -5,9 +5,9 @@
 #include "engine/scenario/schema/scenario_json.h"
 #include "tests/support/adapted.h"
 #include "views/portable/moment/simulated_steps.h"
+#include "views/portable/scene/late_gradient.h"
 #include "views/portable/scene/learning_scene.h"
 #include "views/portable/scene/value_cells.h"
-#include "views/portable/scene/written_sum.h"
 #include "views/stage/picture_switch.h"
 #include "views/stage/stage_view.h"
 
@@ -156,6 +156,28 @@ private slots:
         }
     }
 
+    void theWrittenSumIsTrueAtEveryMoment() {
+        for (const ArchitectureKind kind : {Ring, Ps, RecursiveDoubling, HalvingDoubling}) {
+            const TrainedStep step(setupOf(kind, 8, slow));
+            const StageScene scene = step.scene();
+            const auto equals = std::ranges::find(scene.shapes, "=", &SceneShape::text);
+            std::set<int> termCounts;
+            for (const MessageEvent& message : step.slice.messages) {
+                int terms = 0, total = 0;
+                for (const SceneShape& shape : scene.shapes)
+                    if (shape.slot != 0 && shape.lifetime.contains(message.delivered)
+                        && shape.rect.top() >= equals->rect.top()) {
+                        const int number = QString(shape.text).replace(u'−', u'-').toInt();
+                        total += shape.rect.left() < equals->rect.left() ? number : -number;
+                        terms += shape.rect.left() < equals->rect.left();
+                    }
+                QCOMPARE(total, 0);
+                termCounts.insert(terms);
+            }
+            QVERIFY(termCounts.size() > 2);
+        }
+    }
+
     void theRingAndTheServerHaveTheSameSums() {
         const TrainedStep ring(setupOf(Ring, 4)), server(setupOf(Ps, 4));
         const QStringList sums = numbersOf(ring.scene(), 0, ring.slice.round.end);
@@ -180,10 +202,12 @@ private slots:
     void aSkippedGradientIsFollowedToItsRound() {
         const TrainedStep step(setupOf(EagerSolo, 4, slow), 0, 8);
         const SendBuffers& buffers = step.steps->annotator.buffers();
-        QCOMPARE(
-            lateGradientNotes(buffers, 0).front().second, "Its gradient joins step 3, with age 2.");
-        QCOMPARE(lateGradientNotes(buffers, 2).front().second,
-            "It was missing in step 1, and has age 2.");
+        for (const Step round : {0, 1, 2}) {
+            const LateGradientPath path
+                = lateGradientOf(buffers, round).value_or(LateGradientPath());
+            QCOMPARE(path.firstSkipped, 0);
+            QCOMPARE(path.sentence.value(1), "Step 3 adds W3's gradient of step 1: age 2.");
+        }
         QCOMPARE(shapesWith(step.scene(),
                      [](const SceneShape& shape) { return shape.ink == Ink::CompleteSum; }),
             0);
@@ -192,9 +216,10 @@ private slots:
         QCOMPARE(network.nodes.front().stacks, std::vector(4, 3));
         const TrainedStep dropped(
             setupOf(EagerSolo, 4, QString(slow) + "late_gradient=drop"), 0, 8);
-        QVERIFY(lateGradientNotes(dropped.steps->annotator.buffers(), 0)
-                .front()
-                .second.endsWith("discarded."));
+        QCOMPARE(lateGradientOf(dropped.steps->annotator.buffers(), 0)
+                     .value_or(LateGradientPath())
+                     .sentence,
+            {"The late gradient of W3 is discarded."});
     }
 
     void eachWorkerShowsItsOwnImages() {

@@ -14,7 +14,6 @@ struct ChunkContent {
     enum class Kind : std::uint8_t {
         Nothing,
         Sum,
-        PendingTerm, ///< of a written addition, before it is added
         StoredWeight, ///< of its own shard
         CopiedWeight,
         OldWeight, ///< a copy that is about to be replaced

@@ -31,6 +31,7 @@ ChunkTable::ChunkTable(StageScene& scene, const SceneInput& input, const Exchang
     , m_places(std::move(places))
     , m_firstSlot(std::uint64_t(number + 1) << 32)
     , m_workers(input.scenario.cluster.workers)
+    , m_firstPartner(plan.firstPartner())
     , m_exchanges(chunkExchanges(input, plan)) { }
 
 ValueCells ChunkTable::cellsOf(int group) const {
@@ -82,25 +83,39 @@ void ChunkTable::explain() const {
     const QString marks = SceneText::tr("Coloured marks: whose gradients a cell contains."),
                   frames = SceneText::tr("Blue frame: a message.");
     m_scene.captions = {marks + u' ' + frames, marks, SceneText::tr("Marks: whose gradients.")};
+    if (m_map.pattern() == ExchangePattern::Owners)
+        m_scene.captions.prepend(SceneText::tr("W0 sums chunk A, W1 chunk B, and so on. ") + marks);
+    if (m_map.pattern() != ExchangePattern::Halving)
+        return;
+    QStringList halves, doubles;
+    for (int chunks = m_map.chunks(); chunks > 0; chunks /= 2)
+        doubles.prepend(halves.emplace_back(QString::number(chunks)));
+    const QString arrow = QStringLiteral(" → ");
+    m_scene.captions.prepend(SceneText::tr("Chunks per worker: %1 by adding, then %2 by copying.")
+            .arg(halves.join(arrow), doubles.join(arrow)));
 }
 
-/// ZeRO-3 begins with weights in its rows, so its images take the place of the messages.
-void ChunkTable::drawBatch(Rank rank, Step batch, bool inLanes) const {
+/// Images keep clear of what else is in their row: the weights of ZeRO-3, and messages that wait.
+void ChunkTable::drawBatch(Rank rank, Step batch, BatchPlace where) const {
     constexpr int maxImages = 6;
     const QRectF row = rowOf(rank);
-    const double side
-        = inLanes ? std::min(row.height(), m_places.lane(rank, 0, false).width()) : row.height();
-    const int count = inLanes ? m_map.chunks()
-                              : int(std::min<double>(maxImages, 0.7 * row.width() / (side + 2)));
+    const auto placeOf = [&](int chunk) {
+        return where == BatchPlace::Lanes ? m_places.lane(rank, chunk, false)
+                                          : m_places.cell(rank, chunk);
+    };
+    const bool fillsRow = where == BatchPlace::Row;
+    const double side = fillsRow ? row.height() : std::min(row.height(), placeOf(0).width());
+    const int count = fillsRow ? int(std::min<double>(maxImages, 0.7 * row.width() / (side + 2)))
+                               : m_map.chunks();
     const QStringList images = side < 12
         ? QStringList()
         : m_input.run->values().images(m_input.scenario, rank, batch, count);
-    if (!images.isEmpty() && !inLanes)
+    if (!images.isEmpty() && fillsRow)
         m_scene.box(row.adjusted(-1, -1, 1, 1), Ink::Panel);
     QRectF box(row.left() - side - 2, row.top(), side, side);
     for (int place = 0; const QString& image : images) {
-        box = inLanes ? centredOn(m_places.lane(rank, place, false).center(), box.size())
-                      : box.translated(side + 2, 0);
+        box = fillsRow ? box.translated(side + 2, 0)
+                       : centredOn(placeOf(place).center(), box.size());
         m_scene.image(box, image, Ink::Text, 1, 1);
         m_scene.shapes.back().slot = m_firstSlot + (1U << 24)
             + (std::uint64_t(batch % 256) << 16) * isEager(m_input.index.kind)
@@ -108,7 +123,7 @@ void ChunkTable::drawBatch(Rank rank, Step batch, bool inLanes) const {
     }
     const TrainingSettings& training = m_input.scenario.training;
     const int size = training.batch * training.accumulationSteps;
-    if (!images.isEmpty() && !inLanes)
+    if (!images.isEmpty() && fillsRow)
         m_scene.text({QPointF(box.right() + 6, row.top()), row.bottomRight()},
             {SceneText::tr("its batch of %1 images").arg(size),
                 SceneText::tr("batch of %1").arg(size)},
@@ -121,25 +136,34 @@ void ChunkTable::drawComputation(Rank rank) const {
     const Lifetime empty{
         round.begin, first.gathersWeights ? first.shown.until : first.ready[std::size_t(rank)]};
     const QRectF row = rowOf(rank);
+    Time crowded = Time::max();
+    for (const ChunkExchange::Message& message : first.messages)
+        if (message.toRow == rank && !first.gathersWeights)
+            crowded = std::min(crowded, message.transit.until);
     forEachState(m_input.slice.states[std::size_t(rank)], {}, [&](NodeState state, Lifetime time) {
         if (state != NodeState::Compute)
             return;
-        if (m_input.run && !m_input.context.omitsImages)
-            m_scene.during(time.within(empty), [&] {
-                drawBatch(rank,
-                    isEager(m_input.index.kind)
-                        ? m_input.run->buffers().finishedBy(rank, time.within(empty).from)
-                        : round.step,
-                    first.gathersWeights);
-            });
+        const auto drawImages = [&](Lifetime shown, BatchPlace where) {
+            const Step batch = isEager(m_input.index.kind)
+                ? m_input.run->buffers().finishedBy(rank, time.within(empty).from)
+                : round.step;
+            m_scene.during(
+                time.within(empty).within(shown), [&] { drawBatch(rank, batch, where); });
+        };
+        if (m_input.run && !m_input.context.omitsImages) {
+            drawImages({{}, crowded}, first.gathersWeights ? BatchPlace::Lanes : BatchPlace::Row);
+            drawImages({crowded}, BatchPlace::Cells);
+        }
         if (time.until < Time::max() && time.from < empty.until)
             m_scene.growingBox(
                 {row.left(), row.bottom(), row.width(), 2}, Ink::Neutral, time, time.until);
     });
 }
 
-/// Among many peers, only the first one's messages have space for their cells.
+/// Among many peers or halving partners, only the first one's messages have space for their cells.
 bool ChunkTable::isFollowed(const ChunkExchange::Message& message) const {
+    if (m_map.pattern() == ExchangePattern::Halving && m_workers > 4)
+        return message.toRow == m_firstPartner || message.fromRow == m_firstPartner;
     return m_map.pattern() != ExchangePattern::Peers || m_workers == 2 || message.toRow == 0;
 }
 
@@ -219,7 +243,11 @@ void ChunkTable::drawMessage(
         }
         if (background && transfer.chunks > 1 && isFollowed(message))
             m_scene.box(centredOn(all.center(), {all.width(), 4}), Ink::Sending);
-        else if (!background && !isFollowed(message))
+        else if (background && !isFollowed(message) && !m_map.sendsWholeGroups())
+            m_scene.add({.ink = Ink::Link,
+                .rect = centredOn(all.center(), {all.width(), 3}),
+                .message = message.index});
+        else if (background && !isFollowed(message))
             m_scene.add({.ink = Ink::Link,
                 .rect = centredOn({all.right() + 5, y}, {6, 6}),
                 .message = message.index,

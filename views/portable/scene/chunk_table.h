@@ -30,10 +30,12 @@ public:
     QLineF laneOf(Link) const;
 
 private:
+    enum class BatchPlace : std::uint8_t { Row, Cells, Lanes };
+
     int rows() const;
     QRectF rowOf(int row) const;
     void drawComputation(Rank) const;
-    void drawBatch(Rank, Step batch, bool inLanes) const;
+    void drawBatch(Rank, Step batch, BatchPlace) const;
     bool isFollowed(const ChunkExchange::Message&) const;
     std::vector<std::pair<Time, double>> pathOf(
         const ChunkExchange&, const ChunkExchange::Message&) const;
@@ -47,6 +49,7 @@ private:
     Places m_places;
     std::uint64_t m_firstSlot;
     int m_workers;
+    Rank m_firstPartner;
     std::vector<ChunkExchange> m_exchanges;
 };
 

@@ -23,6 +23,8 @@ public:
     ExchangePlan(const Scenario&, RecordedCube);
 
     const ChunkMap& map() const { return m_map; }
+    /// The first worker that takes part in every hop of a hypercube.
+    Rank firstPartner() const { return m_cube.isExtra(0) ? 1 : 0; }
     /// None for a message that is not part of this step's exchanges.
     std::optional<Transfer> transferOf(const MessageEvent&, Step) const;
 

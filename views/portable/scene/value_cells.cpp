@@ -47,8 +47,7 @@ void ValueCells::drawNumber(
         return;
     }
     scene.write(box.adjusted(1, 0, -1, 0), texts,
-        legibleSize(std::min({0.8 * box.height(), 0.48 * box.width(), maxPixels})),
-        {ink, 0, content.kind != ChunkContent::Kind::PendingTerm});
+        legibleSize(std::min({0.8 * box.height(), 0.48 * box.width(), maxPixels})), {ink, 0, true});
     scene.shapes.back().slot = firstSlot == 0 ? 0 : firstSlot + (index << 8) + content.workers;
 }
 
@@ -97,8 +96,6 @@ void ValueCells::draw(const QRectF& rect, int chunk, const ChunkContent& content
     switch (content.kind) {
     case Sum:
         return drawSum(rect, chunk, content.workers);
-    case PendingTerm:
-        return drawNumber(rowsOf(rect, 1, 0.12, 0.76), chunk, content, Ink::OnInactive);
     case StoredWeight:
         scene.box(rect, Ink::Gradients);
         return drawNumber(rect, chunk, content, Ink::Panel);

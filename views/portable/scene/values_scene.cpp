@@ -4,6 +4,7 @@
 #include "views/portable/moment/simulated_steps.h"
 #include "views/portable/moment/stage_words.h"
 #include "views/portable/scene/chunk_table.h"
+#include "views/portable/scene/late_gradient.h"
 #include "views/portable/scene/worker_places.h"
 #include "views/portable/scene/written_sum.h"
 #include "views/portable/stage/node_card.h"
@@ -12,7 +13,6 @@
 
 #include <algorithm>
 #include <cmath>
-#include <map>
 #include <utility>
 
 namespace ringside {
@@ -200,33 +200,57 @@ private:
         return texts.mid(m_side.isOneOfTwo ? 1 : 0);
     }
 
-    /// The titles of the other architectures count their hops themselves.
-    void drawHops(const ChunkExchange& exchange) const {
-        std::map<int, Lifetime> hops;
-        for (const ChunkExchange::Message& message : exchange.messages)
-            if (const Lifetime transit = message.transit;
-                !hops.try_emplace(message.transfer.hop, transit).second)
-                hops[message.transfer.hop].until
-                    = std::max(hops[message.transfer.hop].until, transit.until);
+    /// What a hop of the written sum's chunk does. The title counts the hops, except for a ring.
+    QStringList wordsOf(
+        const ChunkExchange::Message& message, std::size_t hop, std::size_t hops) const {
+        const ExchangePlan::Transfer& transfer = message.transfer;
+        if (m_map.pattern() == ExchangePattern::Ring) {
+            const QString count = SceneText::tr("hop %1 of %2").arg(hop + 1).arg(hops);
+            const QString phase
+                = transfer.scatters ? SceneText::tr("reduce-scatter") : SceneText::tr("allgather");
+            return {m_side.isOneOfTwo ? count : phase + QStringLiteral(", ") + count, count};
+        }
+        const QString pair = shortName(message.toRow, m_workers) + QStringLiteral(" ↔ ")
+            + shortName(message.fromRow, m_workers);
+        if (m_map.sendsWholeGroups() || transfer.chunks == m_map.chunks())
+            return {pair};
+        const int before = transfer.chunks * (transfer.scatters ? 2 : 1);
+        return {(transfer.scatters ? SceneText::tr("%1 split and add: %2 → %3 chunks each")
+                                   : SceneText::tr("%1 copy: %2 → %3 chunks each"))
+                    .arg(pair)
+                    .arg(before)
+                    .arg(transfer.scatters ? before / 2 : 2 * before),
+            pair};
+    }
+
+    /// A ring's hops are those of one chunk, and the others those of the first worker.
+    void drawHops(const ChunkExchange& exchange, int chunk) const {
+        std::vector<ChunkExchange::Message> hops;
+        std::ranges::copy_if(exchange.messages, std::back_inserter(hops), [&](const auto& message) {
+            return m_map.pattern() == ExchangePattern::Ring
+                ? message.transfer.firstChunk == chunk
+                : message.toRow == m_plan.firstPartner();
+        });
         Time free;
-        for (int number = 0; const auto& [hop, time] : hops) {
-            const QString count = SceneText::tr("hop %1 of %2").arg(++number).arg(hops.size());
-            const QString phase = hop < m_workers - 1 ? SceneText::tr("reduce-scatter")
-                                                      : SceneText::tr("allgather");
-            m_scene.during(exchange.shown.within(time).within(
-                               {std::exchange(free, std::max(free, time.until))}),
-                [&] {
-                    m_scene.write(lineAt(m_side.room.top()),
-                        {m_side.isOneOfTwo ? count : phase + QStringLiteral(", ") + count, count},
-                        m_scene.textSize, {Ink::Sending, 1, true, TextStyle::Flow::Continues});
-                });
+        for (std::size_t hop = 0; hop < hops.size(); ++hop) {
+            const Time from = std::max(free, hops[hop].transit.from);
+            free = std::max(
+                hops[hop].used, hop + 1 < hops.size() ? hops[hop + 1].transit.from : from);
+            m_scene.during(exchange.shown.within({from, free}), [&] {
+                m_scene.write(lineAt(m_side.room.top()), wordsOf(hops[hop], hop, hops.size()),
+                    m_scene.textSize, {Ink::Sending, 1, true, TextStyle::Flow::Continues});
+            });
         }
     }
 
     void drawExchange(const ChunkExchange& exchange) const {
         const ValueCells cells = m_table.cellsOf(exchange.group);
-        if (m_map.pattern() == ExchangePattern::Ring)
-            drawHops(exchange);
+        const int chunk = std::ranges::min_element(exchange.messages, {}, [](const auto& message) {
+            return message.transfer.firstChunk;
+        })->transfer.firstChunk;
+        if (m_map.pattern() == ExchangePattern::Ring || m_map.pattern() == ExchangePattern::Halving
+            || m_map.pattern() == ExchangePattern::Doubling)
+            drawHops(exchange, chunk);
         m_scene.during(exchange.shown, [&] {
             m_scene.write(lineAt(m_side.room.top()), headingOf(exchange, cells.values),
                 m_scene.textSize, {Ink::Text, -1, false, TextStyle::Flow::Continues});
@@ -238,9 +262,6 @@ private:
             return;
         if (exchange.gathersWeights)
             return m_scene.text(m_sumLine, shardSentence(), {Ink::Text, -1}, exchange.shown);
-        const int chunk = std::ranges::min_element(exchange.messages, {}, [](const auto& message) {
-            return message.transfer.firstChunk;
-        })->transfer.firstChunk;
         const QString words = drawWrittenSum(
             cells, exchange, chunk, chunkLetter(m_grid.columnOf(chunk)), m_sumLine);
         m_scene.description = m_scene.description.isEmpty() ? words : m_scene.description;
@@ -255,25 +276,21 @@ private:
         return {SceneText::tr("Each worker stores one shard. Computing needs all of them, so it "
                               "copies the others, and frees them afterwards."),
             SceneText::tr("Each stores one shard, and copies the others only while it computes."),
-            SceneText::tr("Each stores one shard, and copies the rest.")};
+            SceneText::tr("One shard is stored. Copies are freed after use.")};
     }
 
     void drawLateGradients() const {
-        const std::vector<LateGradientNote> notes
-            = lateGradientNotes(m_input.run->buffers(), m_input.slice.round.step);
-        std::vector<QStringList> lines;
-        lines.reserve(2);
-        for (const auto& [first, second, brief] : notes)
-            lines.push_back({first + u' ' + second, brief});
-        const bool wraps = notes.size() == 1 && m_noteLines == 2;
-        if (wraps)
-            lines = {{notes.front().first}, {notes.front().second}};
-        for (int line = 0; line < std::min(m_noteLines, int(lines.size())); ++line) {
-            m_scene.write(lineAt(m_sumLine.bottom() + 2 + line * m_line), lines[std::size_t(line)],
-                m_scene.textSize, {Ink::Straggler, -1, true});
-            m_scene.shapes.back().slot
-                = m_table.cellsOf(0).firstSlot + (3U << 24) + std::uint64_t(line + (wraps ? 2 : 0));
-        }
+        const Step round = m_input.slice.round.step;
+        const auto path = lateGradientOf(m_input.run->buffers(), round);
+        if (!path || m_noteLines == 0)
+            return;
+        const ValueCells cells = m_table.cellsOf(0);
+        const double top = m_sumLine.bottom() + 3;
+        if (m_noteLines == 2)
+            drawLateGradient(cells, *path, round, lineAt(top));
+        m_scene.write(lineAt(top + (m_noteLines - 1) * m_line), path->sentence, m_scene.textSize,
+            {Ink::Straggler, -1, true});
+        m_scene.shapes.back().slot = cells.firstSlot + (3U << 24);
     }
 
     StageScene& m_scene;
@@ -365,18 +382,18 @@ void drawValuesScene(StageScene& scene, const SceneInput& input) {
             / (ValueGrid::slotsOf(map) + ValueGrid::slotsOf(other));
         if (slot >= minSlot && rackSize(input.scenario) >= input.scenario.cluster.workers
             && rackSize(*baseline) >= baseline->cluster.workers) {
-            const double width = gutter + slot * ValueGrid::slotsOf(other), left = side.room.left();
+            const double width = gutter + slot * ValueGrid::slotsOf(other);
             const QString otherName = architectureShortName(*baseline);
             const bool isSame = side.name == capital(otherName);
             side.shift = showsDiagonal(map) && showsDiagonal(other);
             drawBaseline(scene, input, *baseline,
-                {{side.room.topLeft(), QSizeF(width, side.room.height())},
+                {side.room.adjusted(side.room.width() - width, 0, 0, 0),
                     isSame ? SceneText::tr("Baseline")
                            : SceneText::tr("Baseline, %1").arg(otherName),
                     true, 1, side.shift});
+            side.room.adjust(0, 0, -width - gap, 0);
             scene.box(
-                {left + width + gap / 2, side.room.top(), 1, side.room.height()}, Ink::Border);
-            side.room.adjust(width + gap, 0, 0, 0);
+                {side.room.right() + gap / 2, side.room.top(), 1, side.room.height()}, Ink::Border);
             side.name = isSame ? SceneText::tr("This setup") : side.name;
             side.isOneOfTwo = true;
         }

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "views/portable/scene/written_sum.h"
 
-#include "views/portable/moment/send_buffers.h"
 #include "views/portable/moment/stage_words.h"
 
 #include <algorithm>
@@ -11,43 +10,31 @@ namespace ringside {
 
 namespace {
 
-/// The cells in which the chunk's sum grows, each with more workers than the one before.
+/// The cells in which the chunk's sum grows, each with the workers of the one before and more.
 std::vector<ChunkExchange::Cell> growingSums(const ChunkExchange& exchange, int chunk) {
     std::vector<ChunkExchange::Cell> cells, sums;
     std::ranges::copy_if(
         exchange.cells, std::back_inserter(cells), [chunk](const ChunkExchange::Cell& cell) {
             return cell.chunk == chunk && std::popcount(cell.content.workers) > 1;
         });
+    // A sum that is passed on at once is never in a cell.
+    for (const ChunkExchange::Message& message : exchange.messages)
+        if (const int place = chunk - message.transfer.firstChunk; place >= 0
+            && place < message.transfer.chunks
+            && std::popcount(message.contents[std::size_t(place)].workers) > 1)
+            cells.push_back(
+                {message.fromRow, chunk, message.contents[std::size_t(place)], message.transit});
     std::ranges::stable_sort(
         cells, {}, [](const ChunkExchange::Cell& cell) { return cell.lifetime.from; });
     for (const ChunkExchange::Cell& cell : cells)
-        if (sums.empty()
-            || std::popcount(cell.content.workers) > std::popcount(sums.back().content.workers)) {
+        if (const std::uint32_t before = sums.empty() ? 0 : sums.back().content.workers;
+            cell.content.workers != before && (cell.content.workers & before) == before) {
             if (!sums.empty())
                 sums.back().lifetime.until = cell.lifetime.from;
             sums.push_back({cell.row, chunk, {ChunkContent::Kind::Sum, cell.content.workers},
                 {cell.lifetime.from}});
         }
     return sums;
-}
-
-LateGradientNote skippedNote(const SendBuffers& buffers, Step round, Rank rank) {
-    const Scenario& scenario = buffers.scenario();
-    const QString name = shortName(rank, scenario.cluster.workers);
-    const QString zero = SceneText::tr("%1 is late, and adds 0.").arg(name);
-    const SendBuffers::Taken* next = buffers.nextTaken(round, rank);
-    // A gradient from newer weights is not the one that is missing here.
-    if (scenario.architecture.lateGradient == LateGradient::Drop
-        || (next && next->round - next->ages.front() > round))
-        return {zero, SceneText::tr("Its gradient will be discarded."),
-            SceneText::tr("%1: 0, its gradient is discarded").arg(name)};
-    if (!next)
-        return {zero, SceneText::tr("Its gradient is kept for a later step."), zero};
-    return {zero,
-        SceneText::tr("Its gradient joins step %1, with age %2.")
-            .arg(next->round + 1)
-            .arg(next->ages.front()),
-        SceneText::tr("%1: 0 now, its gradient in step %2").arg(name).arg(next->round + 1)};
 }
 
 } // namespace
@@ -83,11 +70,9 @@ QString drawWrittenSum(const ValueCells& cells, const ChunkExchange& exchange, i
             return (sum.content.workers >> rank & 1) != 0;
         });
         const Time at = added == sums.end() ? Time::max() : added->lifetime.from;
-        using enum ChunkContent::Kind;
-        for (const auto& [kind, lifetime] :
-            {std::pair(PendingTerm, Lifetime{exchange.ready[std::size_t(rank)], at}), {Sum, {at}}})
-            scene.during(lifetime.within(exchange.shown),
-                [&] { cells.draw(termBox(rank), chunk, {kind, 1U << rank}); });
+        scene.text(termBox(rank), {shortName(rank, workers)}, {}, exchange.shown.within({{}, at}));
+        scene.during(exchange.shown.within({at}),
+            [&] { cells.draw(termBox(rank), chunk, {ChunkContent::Kind::Sum, 1U << rank}); });
         terms << (cells.values ? signedText(cells.sum(chunk, 1U << rank)) : QString());
     }
     for (const ChunkExchange::Cell& sum : sums)
@@ -95,7 +80,9 @@ QString drawWrittenSum(const ValueCells& cells, const ChunkExchange& exchange, i
             cells.draw(termBox(workers), chunk, sum.content);
             const QString node = shortName(sum.row, workers);
             write({termBox(workers).right() + 2, line.top(), label - 2, line.height()},
-                {SceneText::tr("at %1").arg(node), node});
+                std::popcount(sum.content.workers) < workers
+                    ? QStringList{SceneText::tr("so far"), QStringLiteral("…")}
+                    : QStringList{SceneText::tr("at %1").arg(node), node});
         });
     if (!cells.values || sums.empty())
         return {};
@@ -103,27 +90,6 @@ QString drawWrittenSum(const ValueCells& cells, const ChunkExchange& exchange, i
         .arg(name, terms.join(QStringLiteral(" + ")),
             signedText(cells.sum(chunk, sums.back().content.workers)),
             shortName(sums.back().row, workers));
-}
-
-std::vector<LateGradientNote> lateGradientNotes(const SendBuffers& buffers, Step round) {
-    const int workers = buffers.scenario().cluster.workers;
-    std::vector<LateGradientNote> notes(2);
-    for (Rank rank = 0; rank < workers; ++rank) {
-        const SendBuffers::Taken* taken = buffers.takenBy(round, rank);
-        const QString name = shortName(rank, workers);
-        if (taken && taken->ages.empty())
-            notes[0] = skippedNote(buffers, round, rank);
-        else if (const int age = taken ? taken->ages.front() : 0; age > 0)
-            notes[1] = {(taken->fresh ? SceneText::tr("%1 adds a fresh gradient and a stale one.")
-                                      : SceneText::tr("%1 adds a stale gradient."))
-                            .arg(name),
-                SceneText::tr("It was missing in step %1, and has age %2.")
-                    .arg(round - age + 1)
-                    .arg(age),
-                SceneText::tr("%1: from step %2, age %3").arg(name).arg(round - age + 1).arg(age)};
-    }
-    std::erase_if(notes, [](const LateGradientNote& note) { return note.first.isEmpty(); });
-    return notes;
 }
 
 } // namespace ringside
