@@ -15766,6 +15766,10 @@
         <source>so far</source>
         <translation>bisher</translation>
     </message>
+    <message>
+        <source>Crosses once</source>
+        <translation>Nur einmal</translation>
+    </message>
 </context>
 <context>
     <name>StageText</name>

@@ -76,10 +76,10 @@ void ChunkTable::explain() const {
             m_scene.key.end(), {keyEntry(Contribution::Skipped), keyEntry(Contribution::Stale)});
     else if (shardsState(kind))
         m_scene.key.insert(m_scene.key.end(),
-            {swatchEntry(Ink::Gradients, SceneText::tr("stored weights")),
-                swatchEntry(Ink::Activations, SceneText::tr("copied weights"))});
+            {swatchEntry(Ink::Secondary, SceneText::tr("stored weights")),
+                swatchEntry(Ink::Stale, SceneText::tr("copied weights"))});
     else
-        m_scene.key.push_back(swatchEntry(Ink::Activations, SceneText::tr("weights")));
+        m_scene.key.push_back(swatchEntry(Ink::Stale, SceneText::tr("weights")));
     const QString marks = SceneText::tr("Coloured marks: whose gradients a cell contains."),
                   frames = SceneText::tr("Blue frame: a message.");
     m_scene.captions = {marks + u' ' + frames, marks, SceneText::tr("Marks: whose gradients.")};

@@ -127,7 +127,8 @@ private:
             m_scene.text({half.topLeft(), QSizeF(half.width(), m_line)},
                 isRing ? QStringList{SceneText::tr("A ring crosses in all %1 hops").arg(hops),
                              SceneText::tr("%1 in a ring").arg(bytes)}
-                       : QStringList{SceneText::tr("Each rack's sum crosses once"), bytes},
+                       : QStringList{SceneText::tr("Each rack's sum crosses once"),
+                             SceneText::tr("Crosses once")},
                 {Ink::Text, -1, !isRing});
             const QRectF bar(
                 half.left(), half.top() + m_line, half.width(), 0.7 * (half.height() - m_line));

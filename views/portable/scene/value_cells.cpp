@@ -97,14 +97,14 @@ void ValueCells::draw(const QRectF& rect, int chunk, const ChunkContent& content
     case Sum:
         return drawSum(rect, chunk, content.workers);
     case StoredWeight:
-        scene.box(rect, Ink::Gradients);
+        scene.box(rect, Ink::Secondary);
         return drawNumber(rect, chunk, content, Ink::Panel);
     case CopiedWeight:
-        scene.box(rect, Ink::Activations);
-        scene.outline(rect, Ink::Gradients, 1);
+        scene.box(rect, Ink::Stale);
+        scene.outline(rect, Ink::Secondary, 1);
         return drawNumber(rect, chunk, content, Ink::Text);
     case OldWeight:
-        scene.outline(rect, Ink::OptimizerState, 1);
+        scene.outline(rect, Ink::Secondary, 1);
         return scene.text(rect, {SceneText::tr("old", "weights")});
     case Nothing:
         break;

@@ -366,7 +366,8 @@ void drawBaseline(
 } // namespace
 
 void drawValuesScene(StageScene& scene, const SceneInput& input) {
-    constexpr double minSlot = 30, gutter = 78, gap = 22;
+    constexpr double gutter = 78, gap = 22;
+    const double minSlot = shardsState(input.scenario.architecture.kind) ? 42 : 30; // for decimals
     const ChunkMap map(input.scenario);
     ValueTable::Side side{
         .room = scene.area.adjusted(0, 0, map.pattern() == ExchangePattern::Peers ? -8 : 0, -2),
