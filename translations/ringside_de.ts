@@ -9585,10 +9585,6 @@
         <translation>Alle haben die Summe</translation>
     </message>
     <message>
-        <source>It starts from the table at the other end of its arrow.</source>
-        <translation>Die Operation beginnt mit der Tabelle am anderen Ende des Pfeils.</translation>
-    </message>
-    <message>
         <source>%1, hop %2 of %3:</source>
         <translation>%1, Hop %2 von %3:</translation>
     </message>
@@ -9611,6 +9607,14 @@
     <message>
         <source>Whole rows go up a tree, and each receiver adds its own.</source>
         <translation>Ganze Zeilen laufen einen Baum hinauf, und jeder Empfänger addiert seine.</translation>
+    </message>
+    <message>
+        <source>In progress</source>
+        <translation>In Arbeit</translation>
+    </message>
+    <message>
+        <source>It starts from “%1”.</source>
+        <translation>Der Ausgangspunkt ist „%1“.</translation>
     </message>
 </context>
 <context>
@@ -15769,6 +15773,18 @@
     <message>
         <source>Crosses once</source>
         <translation>Nur einmal</translation>
+    </message>
+    <message>
+        <source>Step %1 adds several gradients of %2. The oldest is from step %3: age %4.</source>
+        <translation>Schritt %1 addiert mehrere Gradienten von %2. Der älteste ist aus Schritt %3: Alter %4.</translation>
+    </message>
+    <message>
+        <source>Step %1 adds %2&apos;s gradients since step %3: age ≤ %4.</source>
+        <translation>Schritt %1 addiert %2 seit Schritt %3: Alter ≤ %4.</translation>
+    </message>
+    <message>
+        <source>stale + fresh</source>
+        <translation>veraltet + frisch</translation>
     </message>
 </context>
 <context>

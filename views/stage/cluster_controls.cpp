@@ -49,6 +49,7 @@ ClusterControls::ClusterControls(StageView* stage, std::function<OrderMenuState(
     , m_row(new QHBoxLayout) {
     setObjectName(QStringLiteral("panel"));
     setAttribute(Qt::WA_NoMousePropagation);
+    setProperty("isPopover", true); // for the order of Tab
     setCursor(Qt::ArrowCursor);
     m_column->setSizeConstraint(QLayout::SetNoConstraint);
     m_column->setContentsMargins(7, 3, 5, 4);
@@ -82,8 +83,6 @@ ClusterControls::ClusterControls(StageView* stage, std::function<OrderMenuState(
         m_state().setLinkSpeed(node, bitsPerS);
         refresh();
     });
-    for (QWidget* before = stage; QToolButton* button : findChildren<QToolButton*>())
-        setTabOrder(std::exchange(before, button), button); // ahead of the stage's own buttons
     m_factsTimer.setInterval(factsIntervalMs);
     connect(&m_factsTimer, &QTimer::timeout, this, &ClusterControls::refresh);
     m_delay.setSingleShot(true);

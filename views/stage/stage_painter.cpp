@@ -263,12 +263,11 @@ void StagePainter::paintIdleHeader(QPainter& painter, const QRectF& room, const 
     const auto fits = [&](const QString& text) { // in two lines
         return metrics.boundingRect(room, flags, text).height() < 2.5 * metrics.height();
     };
-    QString words = frame.headline;
     const QString stop = QStringLiteral(". ");
-    if (promptRoom().isEmpty())
-        words += stop + caption.prompt;
-    const QString full = words + stop + caption.promptDetail;
-    words = fits(full) || promptRoom().isEmpty() ? full : caption.promptDetail;
+    QString words
+        = (promptRoom().isEmpty() ? caption.prompt + stop : QString()) + caption.promptDetail;
+    if (const QString full = frame.headline + stop + words; fits(full))
+        words = full;
     while (!fits(words) && words.contains(stop)) // drop whole sentences before eliding
         words.truncate(words.lastIndexOf(stop) + 1);
     painter.drawText(room.translated(0, -1), flags,

@@ -84,6 +84,7 @@ void StageView::setScenario(const Scenario& scenario) {
     m_annotator.setMachines({});
     m_annotator.setContext(scenario, context());
     showIdle();
+    setContext(context());
     if (!same)
         rebuild();
 }
@@ -99,11 +100,21 @@ void StageView::offerPictures() {
     setContext(context());
 }
 
+/// A table whose rows would be too low to read is not the first picture.
+Picture StageView::chosenPicture() const {
+    constexpr int frameHeight = 120, minRowHeight = 13;
+    const int servers = serverCount(m_scenario), rows = workers() + (servers > 0 ? servers + 2 : 0);
+    const Picture chosen = PictureChoice::instance().picture();
+    return chosen == Picture::Automatic && height() < frameHeight + rows * minRowHeight
+        ? Picture::Network
+        : chosen;
+}
+
 void StageView::setContext(const SceneContext& given) {
     SceneContext next = given;
     next.hasLostWorkers = context().hasLostWorkers;
     if (m_switch)
-        next.picture = PictureChoice::instance().picture();
+        next.picture = chosenPicture();
     if (next == context())
         return;
     m_annotator.setContext(m_scenario, next);
@@ -313,6 +324,7 @@ void StageView::paintEvent(QPaintEvent*) {
 }
 
 void StageView::resizeEvent(QResizeEvent*) {
+    setContext(context());
     rebuild();
 }
 

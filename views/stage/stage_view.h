@@ -125,6 +125,7 @@ protected:
 private:
     enum class Plane { Idle, Live, Lens, Stopped };
     void rebuild();
+    Picture chosenPicture() const;
     bool needsNetwork() const;
     void placeSwitch();
     void giveStepTo(StagePainter&) const;

@@ -4,6 +4,7 @@
 #include <QLayout>
 
 #include <algorithm>
+#include <tuple>
 
 namespace ringside {
 
@@ -29,8 +30,8 @@ QWidgetList controlsInLayoutOrder(QWidget* root) {
     // Splitters, scroll areas and tab widgets place their children without a layout.
     QWidgetList others = root->findChildren<QWidget*>(Qt::FindDirectChildrenOnly);
     others.removeIf([&children](QWidget* child) { return children.contains(child); });
-    std::stable_sort(others.begin(), others.end(), [](const QWidget* a, const QWidget* b) {
-        return std::pair(a->y(), a->x()) < std::pair(b->y(), b->x());
+    std::ranges::stable_sort(others, {}, [](const QWidget* child) {
+        return std::tuple(!child->property("isPopover").toBool(), child->y(), child->x());
     });
     for (QWidget* child : children + others)
         if (child->isVisible() && child->isEnabled() && !child->isWindow())

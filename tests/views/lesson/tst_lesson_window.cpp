@@ -60,11 +60,11 @@ class LessonWindowTest : public QObject {
 private slots:
     void initTestCase() { loadLanguage(qEnvironmentVariable("RINGSIDE_LANGUAGE", "en")); }
     void everyPanelExists() {
-        for (std::size_t i = 4; i < lessonPanels.size();
-            ++i) // behind stage, timeline, contributions
+        for (std::size_t i = 5; i < lessonPanels.size();
+            ++i) // after the panels that are not charts
             QVERIFY(chartFromId(
                 QString::fromUtf8(lessonPanels[i].data(), qsizetype(lessonPanels[i].size()))));
-        QCOMPARE(lessonPanels.size(), charts().size() + 4);
+        QCOMPARE(lessonPanels.size(), charts().size() + 5);
     }
 
     void theWayGoesOnAndBack() {

@@ -166,8 +166,10 @@ private slots:
         QLocale::setDefault(QLocale(QLocale::German));
         const std::string page = lessonPageText(readBuiltInLesson(builtIn, "de"), goesOn);
         // A panel of contributions needs every round of its run, and this lesson has three such
-        // runs.
-        const std::size_t limit = builtIn.name == "watching-quorum" ? 750'000 : 600'000;
+        // runs. No two rounds of eager-SGD have the same table of values.
+        const std::size_t limit = builtIn.name == "watching-quorum" ? 950'000
+            : builtIn.name == "three-ways"                          ? 750'000
+                                                                    : 600'000;
         QVERIFY2(page.size() < limit, qPrintable(QString::number(page.size())));
         QVERIFY(page.find("<html lang=\"de\"") != page.npos);
         const nlohmann::json forClass = dataOf(page).at("lesson").at("variants").at(0);

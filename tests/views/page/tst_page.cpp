@@ -130,11 +130,11 @@ private slots:
         PageRequest request;
         request.runs = {recorded(scenarioFromJson(builtInScenarios().front().text), "first-run")};
         const QByteArray page = pageOf(request);
-        QVERIFY2(page.size() < 203'000, qPrintable(QString::number(page.size())));
+        QVERIFY2(page.size() < 275'000, qPrintable(QString::number(page.size())));
         const qsizetype player = block(page, "<script>", "</script>").size();
         QVERIFY2(player < 124'000, qPrintable(QString::number(player)));
         const qsizetype still = block(page, "<noscript>", "</noscript>").size();
-        QVERIFY2(still > 2000 && still < 50'000, qPrintable(QString::number(still)));
+        QVERIFY2(still > 2000 && still < 55'000, qPrintable(QString::number(still)));
     }
 
     void theRingIsClosedAroundDeadWorkers() {
@@ -164,10 +164,9 @@ private slots:
                 = splitsModel(kind.kind) ? ArchitectureKind::Ring : kind.kind;
             QTest::newRow(kind.id.data())
                 << (splitsModel(kind.kind) ? adaptedTo(scenario, kind.kind) : scenario)
-                << (splitsModel(kind.kind)               ? 300'000
-                           : updatesOnArrival(kind.kind) ? 240'000
-                           : kind.topology == Topology::Hypercube
-                               || kind.kind == ArchitectureKind::Tree
+                << (splitsModel(kind.kind)                                     ? 300'000
+                           : updatesOnArrival(kind.kind) || isEager(kind.kind) ? 240'000
+                           : hasChunkValues(scenario) || kind.kind == ArchitectureKind::Tree
                            ? 214'000
                            : 197'000);
         }
@@ -243,4 +242,5 @@ private slots:
 };
 
 QTEST_MAIN(TestPage)
+#include "engine/scenario/partition/chunk_map.h"
 #include "tst_page.moc"

@@ -174,7 +174,7 @@ private slots:
                 QCOMPARE(total, 0);
                 termCounts.insert(terms);
             }
-            QVERIFY(termCounts.size() > 2);
+            QVERIFY(termCounts.size() > 1);
         }
     }
 

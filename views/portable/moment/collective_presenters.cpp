@@ -192,8 +192,7 @@ QString cubePhase(StageFrame& frame, const RoundSlice& slice, const SliceIndex& 
                      .arg((last - first) % parts + 1);
     frame.sentence = inBucket(
         now / parts, index, StageText::tr("partners swap their sums (%1)").arg(frame.step));
-    if (index.buckets > 1) // else slides would add their own count
-        frame.hop = frame.step;
+    frame.hop = frame.step; // else slides would add their own count
     return inBucket(now / parts, index, frame.step);
 }
 

@@ -134,11 +134,13 @@ void WorkerRows::drawHeadings(StageScene& scene, const MarkColumns& columns) con
     const QRectF row = line(-1);
     const double split = columns.count > 0 ? barsOf(row, columns).left() - row.left() : 0;
     const QString step = roundText(m_round);
-    const QStringList rounds = m_marks == Marks::Around
+    QStringList rounds = m_marks == Marks::Around
         ? QStringList{tr("Contributions, %1").arg(step), step}
         : QStringList{
               (m_marks == Marks::Replay ? tr("Replay, up to %1") : tr("Up to %1")).arg(step),
               tr("Up to %1").arg(step), step};
+    while (rounds.size() > 1 && estimatedWidth(rounds.front(), m_em) > split - m_em)
+        rounds = rounds.mid(1); // shorter words are easier to read than smaller ones
     if (columns.count > 0)
         scene.write({row.topLeft(), QSizeF(split - m_em, row.height())}, rounds, m_em,
             {Ink::Text, -1, true});

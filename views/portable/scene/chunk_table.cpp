@@ -95,7 +95,8 @@ void ChunkTable::explain() const {
             .arg(halves.join(arrow), doubles.join(arrow)));
 }
 
-/// Images keep clear of what else is in their row: the weights of ZeRO-3, and messages that wait.
+/// Images keep clear of what else is in their row: the weights of ZeRO-3, and other workers'
+/// messages.
 void ChunkTable::drawBatch(Rank rank, Step batch, BatchPlace where) const {
     constexpr int maxImages = 6;
     const QRectF row = rowOf(rank);
@@ -138,8 +139,8 @@ void ChunkTable::drawComputation(Rank rank) const {
     const QRectF row = rowOf(rank);
     Time crowded = Time::max();
     for (const ChunkExchange::Message& message : first.messages)
-        if (message.toRow == rank && !first.gathersWeights)
-            crowded = std::min(crowded, message.transit.until);
+        if ((message.fromRow - rank) * (message.toRow - rank) <= 0 && !first.gathersWeights)
+            crowded = std::min(crowded, message.transit.from);
     forEachState(m_input.slice.states[std::size_t(rank)], {}, [&](NodeState state, Lifetime time) {
         if (state != NodeState::Compute)
             return;

@@ -137,16 +137,21 @@ private:
     }
     Lifetime advance(double seconds) { return {m_now, m_now += Time::fromSeconds(seconds)}; }
 
-    void drawFrame(TableName name) const {
-        const std::array titles{LearningSceneText::tr("Four different gradients"),
+    static QString titleOf(TableName name) {
+        return std::array{LearningSceneText::tr("Four different gradients"),
             LearningSceneText::tr("Each has a shard of the sum"),
             LearningSceneText::tr("One has the whole sum"),
-            LearningSceneText::tr("All have the whole sum")};
+            LearningSceneText::tr("All have the whole sum")}[name];
+    }
+    void drawTitle(TableName name, const QString& title) const {
         const QRectF table = tableOf(name);
         const double wider = name == SumInShards || name == SumAtOne ? 24 : 0;
         m_scene.write(
             {table.left() - wider, table.top() - 2 * line, table.width() + 2 * wider, line},
-            {titles[name]}, 16, {Ink::Text, 0, true});
+            {title}, 16, {Ink::Text, 0, true});
+    }
+    void drawFrame(TableName name) const {
+        const QRectF table = tableOf(name);
         for (int i = 0; i < tableWorkers; ++i) {
             const QRectF row = cellOf(name, i, 0), column = cellOf(name, 0, i);
             m_scene.box({table.left(), row.top(), 4, row.height()}, workerInk(i, tableWorkers));
@@ -211,6 +216,9 @@ private:
         m_scene.during(lifetime, [&] {
             for (const TableName name : {OwnGradients, SumInShards, SumAtOne, SumAtAll}) {
                 const TableState shown = name == playing ? state : stateOfTable(name);
+                drawTitle(name,
+                    shown == stateOfTable(name) ? titleOf(name)
+                                                : LearningSceneText::tr("In progress"));
                 for (int rank = 0; rank < tableWorkers; ++rank)
                     for (int column = 0; column < tableWorkers; ++column)
                         if (const std::uint32_t workers
@@ -286,8 +294,7 @@ private:
         const Lifetime opening = advance(1.5);
         drawTables(collective.to, state, opening);
         writeBelow(name + u':',
-            LearningSceneText::tr("It starts from the table at the other end of its arrow."),
-            opening);
+            LearningSceneText::tr("It starts from “%1”.").arg(titleOf(collective.from)), opening);
         for (int number = 0; const TableHop& hop : collective.hops) {
             const Time from = m_now;
             playHop(collective.to, hop, state);

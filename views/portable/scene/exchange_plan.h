@@ -23,8 +23,9 @@ public:
     ExchangePlan(const Scenario&, RecordedCube);
 
     const ChunkMap& map() const { return m_map; }
+    bool isExtra(Rank rank) const { return m_cube.isExtra(rank); }
     /// The first worker that takes part in every hop of a hypercube.
-    Rank firstPartner() const { return m_cube.isExtra(0) ? 1 : 0; }
+    Rank firstPartner() const { return isExtra(0) ? 1 : 0; }
     /// None for a message that is not part of this step's exchanges.
     std::optional<Transfer> transferOf(const MessageEvent&, Step) const;
 

@@ -31,10 +31,17 @@ LateGradientPath pathOf(const SendBuffers& buffers, Step round, Rank rank) {
     } else {
         const int age = next->ages.front();
         path.added = next->round;
-        for (const QString& pattern : {SceneText::tr("Step %1 adds the gradient that %2 computed "
-                                                     "from the weights of step %3: its age is %4."),
-                 SceneText::tr("Step %1 adds %2's gradient of step %3: age %4."),
-                 SceneText::tr("%2: step %3 → %1, age %4")})
+        path.joinsFreshOne = next->fresh;
+        const QStringList patterns = next->ages.size() > 1
+            ? QStringList{SceneText::tr("Step %1 adds several gradients of %2. The oldest is from "
+                                        "step %3: age %4."),
+                  SceneText::tr("Step %1 adds %2's gradients since step %3: age ≤ %4."),
+                  SceneText::tr("%2: step %3 → %1, age %4")}
+            : QStringList{SceneText::tr("Step %1 adds the gradient that %2 computed "
+                                        "from the weights of step %3: its age is %4."),
+                  SceneText::tr("Step %1 adds %2's gradient of step %3: age %4."),
+                  SceneText::tr("%2: step %3 → %1, age %4")};
+        for (const QString& pattern : patterns)
             path.sentence
                 << pattern.arg(next->round + 1).arg(name).arg(next->round - age + 1).arg(age);
     }
@@ -74,7 +81,9 @@ void drawLateGradient(
             scene.roundedBox(centredOn(mark, {side, side}), Ink::Secondary, side / 2);
         else
             scene.symbol(crossSymbol(Ink::Straggler), mark, side);
-        const QString term = step == path.added ? SceneText::tr("stale") : QStringLiteral("0");
+        const QString term = step != path.added ? QStringLiteral("0")
+            : path.joinsFreshOne                ? SceneText::tr("stale + fresh")
+                                                : SceneText::tr("stale");
         const QString brief = QStringLiteral("%1: %2").arg(step + 1).arg(term);
         scene.write(box.adjusted(side + 6, 0, -2, 0),
             {SceneText::tr("step %1").arg(brief), brief, term}, scene.textSize,

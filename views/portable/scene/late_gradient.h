@@ -12,6 +12,7 @@ struct LateGradientPath {
     Rank worker = 0;
     Step firstSkipped = 0; ///< the rounds from here on get a zero from the worker
     std::optional<Step> added; ///< none if it is discarded, or the record ends before
+    bool joinsFreshOne = false; ///< in that round
     QStringList sentence; ///< the longest wording first
 };
 

@@ -27,7 +27,7 @@ std::int64_t ValueCells::sum(int chunk, std::uint32_t ofWorkers) const {
 
 void ValueCells::drawNumber(
     const QRectF& box, int chunk, const ChunkContent& content, Ink ink) const {
-    constexpr double minHeight = 11, minWidth = 20, maxPixels = 26;
+    constexpr double minHeight = 11, minWidth = 18, maxPixels = 26;
     if (!values || box.height() < minHeight || box.width() < minWidth)
         return;
     const auto index = std::size_t(firstChunk) + std::size_t(chunk);
@@ -35,7 +35,10 @@ void ValueCells::drawNumber(
         = values->weights.empty() ? values->updatedWeights : values->weights;
     QStringList texts;
     if (content.workers != 0) {
-        texts << signedText(sum(chunk, content.workers));
+        const std::int64_t number = sum(chunk, content.workers);
+        texts << signedText(number);
+        if (number < -9) // a hyphen is narrower
+            texts << QString::number(number);
     } else if (index < weights.size()) { // with decimals, unlike a gradient
         const QString sign = weights[index] < 0 ? QStringLiteral("−") : QString();
         const double size = std::abs(weights[index]) / std::pow(10.0, ChunkValues::weightDecimals);
@@ -46,7 +49,7 @@ void ValueCells::drawNumber(
     } else {
         return;
     }
-    scene.write(box.adjusted(1, 0, -1, 0), texts,
+    scene.write(box, texts,
         legibleSize(std::min({0.8 * box.height(), 0.48 * box.width(), maxPixels})), {ink, 0, true});
     scene.shapes.back().slot = firstSlot == 0 ? 0 : firstSlot + (index << 8) + content.workers;
 }

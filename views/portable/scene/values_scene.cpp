@@ -210,9 +210,12 @@ private:
                 = transfer.scatters ? SceneText::tr("reduce-scatter") : SceneText::tr("allgather");
             return {m_side.isOneOfTwo ? count : phase + QStringLiteral(", ") + count, count};
         }
+        if (m_plan.isExtra(message.fromRow))
+            return {shortName(message.fromRow, m_workers) + QStringLiteral(" → ")
+                + shortName(message.toRow, m_workers)};
         const QString pair = shortName(message.toRow, m_workers) + QStringLiteral(" ↔ ")
             + shortName(message.fromRow, m_workers);
-        if (m_map.sendsWholeGroups() || transfer.chunks == m_map.chunks())
+        if (m_map.sendsWholeGroups())
             return {pair};
         const int before = transfer.chunks * (transfer.scatters ? 2 : 1);
         return {(transfer.scatters ? SceneText::tr("%1 split and add: %2 → %3 chunks each")
@@ -251,7 +254,9 @@ private:
         if (m_map.pattern() == ExchangePattern::Ring || m_map.pattern() == ExchangePattern::Halving
             || m_map.pattern() == ExchangePattern::Doubling)
             drawHops(exchange, chunk);
-        m_scene.during(exchange.shown, [&] {
+        const bool namesLaterGroup = m_map.groups() > 1 && !exchange.gathersWeights;
+        const Time named = namesLaterGroup ? std::ranges::min(exchange.ready) : Time();
+        m_scene.during(exchange.shown.within({named}), [&] {
             m_scene.write(lineAt(m_side.room.top()), headingOf(exchange, cells.values),
                 m_scene.textSize, {Ink::Text, -1, false, TextStyle::Flow::Continues});
             m_scene.shapes.back().slot = cells.firstSlot + (2U << 24)
