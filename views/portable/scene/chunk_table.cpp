@@ -84,15 +84,18 @@ void ChunkTable::explain() const {
                   frames = SceneText::tr("Blue frame: a message.");
     m_scene.captions = {marks + u' ' + frames, marks, SceneText::tr("Marks: whose gradients.")};
     if (m_map.pattern() == ExchangePattern::Owners)
-        m_scene.captions.prepend(SceneText::tr("W0 sums chunk A, W1 chunk B, and so on. ") + marks);
+        m_scene.captions.front()
+            = SceneText::tr("W0 sums chunk A, W1 chunk B, and so on. ") + marks;
     if (m_map.pattern() != ExchangePattern::Halving)
         return;
     QStringList halves, doubles;
-    for (int chunks = m_map.chunks(); chunks > 0; chunks /= 2)
-        doubles.prepend(halves.emplace_back(QString::number(chunks)));
+    for (int factor = 1; factor <= m_map.chunks(); factor *= 2) {
+        halves << QString::number(m_map.chunks() / factor);
+        doubles << QString::number(factor);
+    }
     const QString arrow = QStringLiteral(" → ");
-    m_scene.captions.prepend(SceneText::tr("Chunks per worker: %1 by adding, then %2 by copying.")
-            .arg(halves.join(arrow), doubles.join(arrow)));
+    m_scene.captions.front() = SceneText::tr("Chunks per worker: %1 by adding, then %2 by copying.")
+                                   .arg(halves.join(arrow), doubles.join(arrow));
 }
 
 /// Images keep clear of what else is in their row: the weights of ZeRO-3, and other workers'
