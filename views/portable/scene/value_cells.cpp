@@ -46,6 +46,8 @@ void ValueCells::drawNumber(
                       fewer = QLocale().toString(size, 'f', 2);
         texts << sign + digits << sign + digits.mid(size < 1 ? 1 : 0)
               << sign + fewer.mid(size < 0.995 ? 1 : 0);
+        if (weights[index] < 0)
+            texts << u'-' + fewer.mid(size < 0.995 ? 1 : 0);
     } else {
         return;
     }

@@ -371,7 +371,7 @@ void drawBaseline(
 } // namespace
 
 void drawValuesScene(StageScene& scene, const SceneInput& input) {
-    constexpr double gutter = 78, gap = 22;
+    constexpr double gutter = 78, gap = 22, minTerm = 52;
     const double minSlot = shardsState(input.scenario.architecture.kind) ? 42 : 30; // for decimals
     const ChunkMap map(input.scenario);
     ValueTable::Side side{
@@ -386,7 +386,9 @@ void drawValuesScene(StageScene& scene, const SceneInput& input) {
         const ChunkMap other(*baseline);
         const double slot = (side.room.width() - 2 * gutter - gap)
             / (ValueGrid::slotsOf(map) + ValueGrid::slotsOf(other));
-        if (slot >= minSlot && rackSize(input.scenario) >= input.scenario.cluster.workers
+        const int terms = std::max(input.scenario.cluster.workers, baseline->cluster.workers) + 1;
+        if (slot >= minSlot && side.room.width() >= 2 * minTerm * terms
+            && rackSize(input.scenario) >= input.scenario.cluster.workers
             && rackSize(*baseline) >= baseline->cluster.workers) {
             const double width = gutter + slot * ValueGrid::slotsOf(other);
             const QString otherName = architectureShortName(*baseline);
