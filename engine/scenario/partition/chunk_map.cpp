@@ -50,9 +50,11 @@ int chunkCount(const Scenario& scenario, ExchangePattern pattern) {
 }
 
 std::int64_t parameterAt(const Parcel& parcel, std::int64_t position) {
-    for (const Parcel::Range& range : parcel.ranges)
-        if ((position -= range.count) < 0)
-            return range.first + range.count + position;
+    for (const Parcel::Range& range : parcel.ranges) {
+        if (position < range.count)
+            return range.first + position;
+        position -= range.count;
+    }
     return -1;
 }
 

@@ -87,6 +87,16 @@ constexpr std::array<std::uint32_t, 8> lightSums{
 constexpr std::array<std::uint32_t, 8> darkSums{
     0x294462, 0x2A4D75, 0x2B5788, 0x2B609B, 0x2A6AB0, 0x5A9FE0, 0x93C2F0, 0xD3E7FC};
 
+/// Of a sum or a worker.
+QColor paletteColor(Ink ink, const Theme& theme) {
+    if (ink >= Ink::FirstWorker)
+        return QColor(
+            (theme.dark ? darkWorkers
+                        : lightWorkers)[std::size_t(ink) - std::size_t(Ink::FirstWorker)]);
+    return QColor(
+        (theme.dark ? darkSums : lightSums)[std::size_t(ink) - std::size_t(Ink::FirstSum)]);
+}
+
 } // namespace
 
 QColor colorOf(Ink ink, const Theme& theme) {
@@ -145,12 +155,7 @@ QColor colorOf(Ink ink, const Theme& theme) {
     case Ink::LastWorker:
         break;
     }
-    if (ink >= Ink::FirstWorker)
-        return QColor(
-            (theme.dark ? darkWorkers
-                        : lightWorkers)[std::size_t(ink) - std::size_t(Ink::FirstWorker)]);
-    return QColor(
-        (theme.dark ? darkSums : lightSums)[std::size_t(ink) - std::size_t(Ink::FirstSum)]);
+    return paletteColor(ink, theme);
 }
 
 Ink sumInk(int count, int all) {
