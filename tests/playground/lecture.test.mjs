@@ -324,8 +324,8 @@ test('on a phone, the answer and the whole picture come first, and a tap slows a
   tab = await Tab.open(browser, '', phone);
   await tab.waitForText('#said', '1.35 s');
   assert.deepEqual(await outOfView('#headline', '#suggestion', '.stage', '#play', '#settings'), ['#settings']);
-  const { x, y, width } = await (await tab.page.$('.stage canvas')).boundingBox();
-  await tab.page.touchscreen.tap(x + width / 2, y + 40);
+  const { x, y } = await (await tab.page.$('.stage canvas')).boundingBox();
+  await tab.page.touchscreen.tap(x + 42, y + 80); // the card of W0, in the table's first row
   await tab.waitForText('#headline', '2.34 s per epoch: 1.7× as long');
   await tab.waitForText('#said', '2.34 s');
   assert.match(await label('#panel .drawing'), /W0 \(straggler\): \d\.\d s.*\. W1: 2\d\.\d s/);
