@@ -40,7 +40,7 @@ struct SceneContext {
     std::optional<BaselineStep> baselineStep; ///< drawn above a pipeline's schedule
     Reason reason; ///< the main one of the answer
     Picture picture = Picture::Network;
-    bool hasLostWorkers = false; ///< so that the others have divided their gradients anew
+    bool hasLostWorkers = false; ///< so that the others have divided their gradients again
     bool omitsImages = false; ///< of the workers' batches
     /// For a table of values; see simulated_steps.h. Either may be null.
     std::shared_ptr<const SimulatedSteps> ownSteps, baselineSteps;
